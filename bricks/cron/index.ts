@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { defineBrick, Fault } from '../kit'
 import { hostsDiffer } from '../kit/standards/older-hosts'
-import { describeChangedRules } from '../kit/standards/time-zones'
+import { describeChangedRules, findZone } from '../kit/standards/time-zones'
 import { asWarning } from '../kit/warning'
 import { checkSchedule } from './check'
 import { cronConfig } from './config'
@@ -38,6 +38,7 @@ export default defineBrick({
   trigger: {
     witness: 'derived',
     next: nextDue,
+    zone: ({ timeZone }) => findZone(timeZone),
     input: (dueMs) => ({ scheduledAtMs: dueMs }),
     missed: ({ missed }) => missed ?? 'last',
     punctual: ({ punctual }) => punctual ?? false,

@@ -12,6 +12,7 @@ import {
   writeDecimal,
 } from '../kit'
 import { shortenDecimal } from '../kit/numbers/shorten-decimal'
+import { isHeartbeatDue, landingMs, type RunTiming } from './heartbeat'
 
 /** Whether a value passes. The reason is formatted on demand, because that takes longer than the decision. */
 export interface Verdict {
@@ -36,11 +37,11 @@ interface Thresholds {
 }
 
 /** Passes when any of the last values is missing, too far off or too old; `updatedAtMs` 0 means a feed that was never written. */
-export function decide(amount: string, nowMs: number, last: readonly Baseline[], thresholds: Thresholds): Verdict {
+export function decide(amount: string, timing: RunTiming, last: readonly Baseline[], thresholds: Thresholds): Verdict {
   if (last.some(isUnwrittenFeed)) return FIRST_WRITE
   let first: Verdict | undefined
   for (const baseline of last) {
-    const verdict = new Comparison(amount, nowMs, baseline, thresholds)
+    const verdict = new Comparison(amount, timing, baseline, thresholds)
     if (verdict.due) return verdict
     first ??= verdict
   }
@@ -49,12 +50,6 @@ export function decide(amount: string, nowMs: number, last: readonly Baseline[],
 
 const isUnwrittenFeed = ({ updatedAtMs }: Baseline): boolean => updatedAtMs === 0
 const FIRST_WRITE: Verdict = { due: true, reason: () => 'first write' }
-
-/**
- * A feed’s time is that of its block, some seconds after the observation. Without this grace, a heartbeat of five minutes on a schedule of
- * one would always come a minute late.
- */
-const graceMs = (heartbeatMs: number): number => Math.min(30_000, Math.floor(heartbeatMs / 10))
 
 /** Exceeds the rounding error of a double, relative to the value. */
 const FLOAT_MARGIN = 1e-12
@@ -70,7 +65,7 @@ export function quietRange(last: readonly SettledValue[], { percent, heartbeatMs
     const width = Math.abs(value) * (Number(percent) / 100 - FLOAT_MARGIN)
     range.above = Math.max(range.above, value - width)
     range.below = Math.min(range.below, value + width)
-    range.untilMs = Math.min(range.untilMs, updatedAtMs + heartbeatMs - graceMs(heartbeatMs) - CLOCK_MARGIN_MS)
+    range.untilMs = Math.min(range.untilMs, updatedAtMs + heartbeatMs - landingMs(heartbeatMs) - CLOCK_MARGIN_MS)
   }
   return last.length > 0 ? range : undefined
 }
@@ -88,7 +83,7 @@ class Comparison implements Verdict {
 
   constructor(
     amount: string,
-    nowMs: number,
+    private readonly timing: RunTiming,
     private readonly last: Baseline,
     private readonly thresholds: Thresholds,
   ) {
@@ -97,8 +92,8 @@ class Comparison implements Verdict {
     this.scaled = multiply(absolute(subtract(readDecimal(amount), before)), HUNDRED)
     const order = compareDecimals(this.scaled, multiply(readDecimal(thresholds.percent), this.base))
     this.moved = this.scaled.coefficient !== 0n && (thresholds.strict ? order > 0 : order >= 0)
-    this.untilHeartbeatMs = last.updatedAtMs + thresholds.heartbeatMs - nowMs
-    this.due = this.moved || last.isUnwritten === true || this.untilHeartbeatMs <= graceMs(thresholds.heartbeatMs)
+    this.untilHeartbeatMs = last.updatedAtMs + thresholds.heartbeatMs - timing.nowMs
+    this.due = this.moved || last.isUnwritten === true || isHeartbeatDue(last.updatedAtMs, thresholds.heartbeatMs, timing)
   }
 
   reason(name?: string): string {
@@ -111,7 +106,7 @@ class Comparison implements Verdict {
     const movementText = scaled.coefficient === 0n ? `${subject}did not move` : `${subject}moved ${figure} (threshold ${percent}\u00a0%)`
     return this.due
       ? `${movementText}. The ${formatDuration(heartbeatMs)} heartbeat is due`
-      : `${movementText}. Next heartbeat in ${formatRoundedDuration(untilHeartbeatMs)}`
+      : `${movementText}. Next heartbeat ${this.timing.nextRunMs === undefined ? 'in' : 'within'} ${formatRoundedDuration(untilHeartbeatMs)}`
   }
 }
 

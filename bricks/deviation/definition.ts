@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { decimalSetting, defineBrick, durationSetting, formatDuration, formatType, type PortValues } from '../kit'
 import { memorySchema } from './baselines'
 import { quietRange } from './decide'
+import { landingMs } from './heartbeat'
 import { DIRECTIONS, passes, type Rules } from './passes'
 
 const outputsOf = ({ value = null }: PortValues, isDue: boolean): PortValues =>
@@ -25,12 +26,14 @@ export const deviationAt = (version: number, rules: Rules) =>
         unit: '%',
         description: 'The min change from the last written value. 0 passes every change.',
       }),
-      heartbeatMs: durationSetting(1000, 31_536_000_000).default(3_600_000).meta({
-        title: 'Heartbeat',
-        widget: 'duration',
-        unit: 'ms',
-        description: 'The value passes after this long, even if it has not changed.',
-      }),
+      heartbeatMs: durationSetting(1000, 31_536_000_000)
+        .default(3_600_000)
+        .meta({
+          title: 'Heartbeat',
+          widget: 'duration',
+          unit: 'ms',
+          description: `The value passes ${rules.looksAhead ? 'at least this often' : 'after this long'}, even if it has not changed.`,
+        }),
       // These settings were added later. They have no defaults, so that existing bundles keep their ids.
       direction: z.enum(['either', 'up', 'down']).optional().meta({
         title: 'Direction',
@@ -60,7 +63,11 @@ export const deviationAt = (version: number, rules: Rules) =>
     },
     stateful: true,
     flow: {
-      heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
+      heartbeat: ({ heartbeatMs }) => ({
+        everyMs: heartbeatMs,
+        path: 'heartbeatMs',
+        landingMs: rules.looksAhead && landingMs(heartbeatMs),
+      }),
       deviationPercent: ({ percent }) => percent,
       gate: {
         deviationPath: 'percent',

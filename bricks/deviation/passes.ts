@@ -8,6 +8,8 @@ export interface Rules {
   /** The clock of the heartbeat where there is no feed. A feed’s age is always measured by the run’s time. */
   clock: RunClock
   compareFeeds: FeedComparison
+  /** Set if the heartbeat is an upper limit, for which the brick needs the time of the next run. */
+  looksAhead?: true
 }
 
 export const DIRECTIONS = { either: { verb: 'moved', sign: 0 }, up: { verb: 'rose', sign: 1 }, down: { verb: 'fell', sign: -1 } }
@@ -39,9 +41,10 @@ export function passes(context: GateContext<Config>, rules: Rules): boolean {
     explain?.(`the baseline is now ${amount}`)
   }
   const feeds = readsFeeds ? rules.compareFeeds(settled, amount, last) : undefined
+  const nextRunMs = rules.looksAhead && context.nextRunMs
   const verdict = feeds
-    ? decide(amount, nowMs, feeds.baselines, config)
-    : decide(amount, timeMs, last ? [{ amount: last.amount, updatedAtMs: last.timeMs }] : [], config)
+    ? decide(amount, { nowMs, nextRunMs }, feeds.baselines, config)
+    : decide(amount, { nowMs: timeMs, nextRunMs }, last ? [{ amount: last.amount, updatedAtMs: last.timeMs }] : [], config)
   explain?.(verdict.reason(context.inputName?.('value')))
   if (verdict.due) remember(feeds?.memory ? { amount, timeMs, ...feeds.memory } : { amount, timeMs })
   return verdict.due

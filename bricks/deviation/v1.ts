@@ -6,7 +6,7 @@ export default {
   replaced: {
     differs: ({ direction = 'either' }: { direction?: string | undefined }) =>
       direction === 'either'
-        ? 'Deviation compares its input with the feed even if a Formula or another brick changes the value in between, and can then skip a real move; version 2 compares like with like.'
-        : 'After a chain trigger, Deviation measures the heartbeat by the time of the run; version 2 uses the time of the block.',
+        ? 'Deviation compares its input with the feed even if a Formula or another brick changes the value in between, and can then skip a real move; later versions compare like with like.'
+        : 'After a chain trigger, Deviation measures the heartbeat by the time of the run; later versions use the time of the block.',
   },
 }

@@ -51,6 +51,7 @@ export default defineBrick({
   trigger: {
     witness: 'derived',
     next: (config, afterMs, deployment) => nextOnGrid(gridOf(config, deployment), afterMs),
+    periodMs: ({ everyMs }) => everyMs,
     input: (dueMs) => ({ scheduledAtMs: dueMs }),
     missed: ({ missed }) => missed ?? 'last',
     // Deployments are staggered unless the owner has set the spread to 0.

@@ -39,6 +39,12 @@ export interface CodeEntry {
   remedy: string
 }
 
+/** What decides, beside its settings, whether an old version of a brick behaves differently in a workflow. */
+export interface VersionContext extends Pick<WorkflowFacts, 'expectsReaderChecks'> {
+  /** Whether a schedule ever starts two runs less than `spanMs` apart. */
+  hasRunsWithin?(spanMs: number): boolean | undefined
+}
+
 /**
  * Describes how an old version of a brick differs from the newest one. Graphs keep the version they were made with, and show a warning
  * where the newest version would behave differently.
@@ -48,11 +54,7 @@ export interface VersionDifference<Config> {
    * Returns one sentence on how the newest version behaves differently with this config, or undefined if it behaves the same. `settings`
    * are the raw settings in the graph, without defaults.
    */
-  differs(
-    config: Config,
-    settings: Readonly<Record<string, unknown>>,
-    workflow?: Pick<WorkflowFacts, 'expectsReaderChecks'>,
-  ): string | undefined
+  differs(config: Config, settings: Readonly<Record<string, unknown>>, workflow?: VersionContext): string | undefined
   /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
 }

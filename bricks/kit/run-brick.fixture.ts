@@ -21,6 +21,7 @@ interface Given {
   chain?: Host['chain']
   script?: Host['script']
   nowMs?: number
+  nextRunMs?: number
   trigger?: Value
   ids?: { run: Hex; step: string }
   triggerChain?: string
@@ -41,6 +42,7 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
     failures: given.failures ?? {},
     host: { http: given.http ?? noHttp, chain: given.chain ?? noChain, script: given.script ?? noScript },
     nowMs: given.nowMs ?? 1_795_357_920_214,
+    nextRunMs: given.nextRunMs,
     trigger: given.trigger ?? null,
     ids: given.ids,
     triggerChain: given.triggerChain,

@@ -1,5 +1,6 @@
 import type { ChainWatch } from './chains/chain-watch'
 import type { Host } from './host'
+import type { Zone } from './standards/time-zones/periods'
 import type { FormField, TypedValue } from './types/form-field'
 import type { Value } from './types/values'
 
@@ -23,6 +24,10 @@ export interface TriggerSpec<Config> {
   trustsGateway?(config: Config): boolean
   /** Returns the next due time after `afterMs` (Unix ms), or null for a trigger without a schedule. */
   next(config: Config, afterMs: number, deployment?: string): number | null
+  /** Returns the time between two runs. A schedule whose due times depend on the deployment must declare it. */
+  periodMs?(config: Config): number
+  /** Returns the time zone whose clock changes move the due times. */
+  zone?(config: Config): Zone | undefined
   /** Returns the input of the run due at `dueMs`, or null if the input comes from a message or a chain. */
   input(dueMs: number, deployment?: string): Value
   /** Returns a sample input for dry runs, for a trigger whose input comes from a message or a chain. */

@@ -121,7 +121,7 @@ function packedFeed(): Graph {
     wires: wires.slice(0, 2),
     outputs: [{ name: 'value', label: 'Value', type: 'decimal', from: { node: 'select', port: 'value' } }],
   })
-  const feed = node('out', 'custom:median-feed', { chain: 'eip155:31337' })
+  const feed = node('out', 'custom:median-feed@2', { chain: 'eip155:31337' })
   const graph = graphOf([node('in', 'custom:source'), feed], ['in.value>out.value'], [source, ...shipped])
   const settings = [{ node: 'out', path: ['description'] }]
   return withParameters(graph, [{ name: 'title', label: 'Title', type: 'text', default: 'TEST / USD', settings }])
@@ -246,7 +246,7 @@ describe('a workflow of custom bricks', () => {
   test('ERC-20 balance reads the sample token', async () => {
     const { chains } = await vic.does('listChains')
     const token = chains[0].samples.find(({ name }: { name: string }) => name === 'Sample token').address
-    const nodes = [node('start', 'manual'), node('read', 'custom:erc-20-balance@2', { token }), node('out', 'custom:median-feed')]
+    const nodes = [node('start', 'manual'), node('read', 'custom:erc-20-balance@2', { token }), node('out', 'custom:median-feed@2')]
     const graph = graphOf(nodes, ['start.run>read.run', 'read.value>out.value'], shipped)
     await minerOf(team.anvil.url).mine({ blocks: 70, interval: 0 })
     const result = await ada.does('dryRun', { body: { graph } })

@@ -43,6 +43,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
    * agreed observations.
    */
   nowMs: number
+  /** The expected `nowMs` of the next scheduled run in which the brick’s sources are open. Undefined if no schedule starts the runs. */
+  nextRunMs?: number | undefined
   /** The trigger’s input. Bricks other than triggers read it through the functions of `event-time.ts`. */
   trigger: Value
   /** The run’s id and the brick’s id in the workflow. Set before agreement, unless the brick runs alone. */

@@ -2,8 +2,8 @@ import type { PortValues } from '../types/values'
 import type { ExecuteContext, SettledValue } from './execute'
 
 /**
- * A range in which a gate does not pass: values strictly between `above` and `below`, at times before `untilMs`. The bounds are floats, and
- * err on the narrow side.
+ * A range in which a gate does not pass: values strictly between `above` and `below`, while the run and the next one are before
+ * `untilMs`. The bounds are floats, and err on the narrow side.
  */
 export interface QuietRange {
   above: number
@@ -15,7 +15,7 @@ type Context<Config> = ExecuteContext<Config, never>
 
 /** The part of an execute context that a gate decides by. A backtest leaves out `explain`, which saves formatting the reason. */
 export type GateContext<Config> = Pick<Context<Config>, 'config' | 'inputs' | 'nowMs' | 'trigger' | 'state' | 'remember' | 'settled'> &
-  Partial<Pick<Context<Config>, 'explain' | 'inputName' | 'released'>>
+  Partial<Pick<Context<Config>, 'explain' | 'inputName' | 'released' | 'nextRunMs'>>
 
 /**
  * Describes a brick that lets its `value` input pass when it has moved or a heartbeat is due, and then outputs the signal `pass`. The

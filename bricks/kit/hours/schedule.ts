@@ -98,6 +98,20 @@ function nextTime(schedule: Schedule, ms: number, wantsOpen: boolean): number | 
   return undefined
 }
 
+/** How many openings are searched for one that a scheduled run falls into. */
+const MAX_OPENINGS = 14
+
+/** Returns the first due time from `fromMs` on at which a schedule is open, or undefined if the next openings have none. */
+export function nextOpenRun(schedule: Schedule, nextDue: (afterMs: number) => number | null, fromMs: number): number | undefined {
+  for (let openMs = nextOpening(schedule, fromMs), count = 0; openMs !== undefined && count < MAX_OPENINGS; count++) {
+    const runMs = nextDue(openMs - 1)
+    if (runMs === null) break
+    if (isOpenAt(schedule, runMs)) return runMs
+    openMs = nextOpening(schedule, runMs)
+  }
+  return undefined
+}
+
 /** Returns when the session that is open at `ms` began, or undefined if that was not after `sinceMs`. */
 export function lastOpening(schedule: Schedule, ms: number, sinceMs: number): number | undefined {
   for (let at = ms; at > Math.max(sinceMs, ms - HORIZON_MS); ) {

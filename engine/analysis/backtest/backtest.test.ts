@@ -6,11 +6,11 @@ import { MAX_HISTORY_ROWS } from './history/history'
 import { feedWorkflow, GATED, historyOf, MINUTE_MS, type Node, repeat, run, START_MS, workflow } from './workflows.fixture'
 
 describe('a feed', () => {
-  test('is written at first, on a move of exactly the threshold, and at the heartbeat', async () => {
+  test('is written at first, on a move of exactly the threshold, and before the heartbeat expires', async () => {
     const values = [100, 100.99, 101, 101.5, ...repeat(101.5, 10)]
     const { minutes, own } = await run(feedWorkflow({ heartbeatMs: 10 * MINUTE_MS }), historyOf(values))
-    expect(minutes).toEqual([0, 2, 12])
-    expect(own).toMatchObject({ count: 3, counts: { feed: 3 }, longestSilenceMs: 10 * MINUTE_MS, failures: null })
+    expect(minutes).toEqual([0, 2, 11])
+    expect(own).toMatchObject({ count: 3, counts: { feed: 3 }, longestSilenceMs: 9 * MINUTE_MS, failures: null })
   })
 
   test('has its gap measured before each write, in percent of the market', async () => {
@@ -29,7 +29,7 @@ describe('a feed', () => {
     const limit: Node = ['jump-limit', { percent: '5', releaseAfterMs: 3 * MINUTE_MS }]
     const direct = workflow({ limit, feed: ['feed-write'] }, ['agree.value limit.value', 'limit.value feed.value'])
     expect((await run(direct, historyOf([400, 401, 40_000, 40_000, 400, 400]))).minutes).toEqual([0, 1, 4, 5])
-    const gate: Node = ['deviation', { heartbeatMs: 2 * MINUTE_MS }]
+    const gate: Node = ['deviation', { heartbeatMs: 3 * MINUTE_MS }]
     const gated = workflow({ limit, gate, feed: ['feed-write'] }, ['agree.value limit.value', 'limit.value gate.value', ...GATED])
     expect((await run(gated, historyOf([400, ...repeat(40, 5)]))).minutes).toEqual([0, 4])
   })
@@ -72,7 +72,7 @@ describe('the grid', () => {
     expect([points.length, gate]).toEqual([50, { node: 'gate', percentPath: 'percent', heartbeatPath: 'heartbeatMs' }])
     expect(points.filter(({ isCurrent }) => isCurrent).map(({ setting }) => setting)).toEqual([{ percent: '0.42', heartbeatMs: 3_600_000 }])
     const counts = points.filter(({ setting }) => setting?.heartbeatMs === 3_600_000).map(({ count }) => count)
-    expect([counts[0], counts.at(-1)]).toEqual([662, 24])
+    expect([counts[0], counts.at(-1)]).toEqual([662, 25])
   })
 
   test('that is given also gets the workflow’s own setting, once', async () => {

@@ -18,6 +18,7 @@ import type { PastRun } from './runs'
  */
 export interface Fork {
   run: PastRun
+  nextRunMs: number | undefined
   /** The gate’s inputs, and its value as a float. */
   inputs: PortValues
   number: number
@@ -55,9 +56,9 @@ export class Lane {
   }
 
   /** Whether the shortest heartbeat may affect this run, so that the longer ones need a lane of their own. */
-  mustSplit({ timeMs }: PastRun): boolean {
+  mustSplit({ run, nextRunMs = run.timeMs }: Fork): boolean {
     if (this.configs.length === 1) return false
-    return this.quiet ? timeMs >= this.quiet.untilMs : this.context.state !== null || this.ledger.runsOf.size > 0
+    return this.quiet ? nextRunMs >= this.quiet.untilMs : this.context.state !== null || this.ledger.runsOf.size > 0
   }
 
   /** Moves the longer heartbeats to a copy of this lane. */
@@ -73,8 +74,8 @@ export class Lane {
   /** Lets the gate choose a run’s outcome, and returns it. */
   follow(fork: Fork): RunOutcome {
     const { quiet } = this
-    const { run, number } = fork
-    const isQuiet = quiet && number > quiet.above && number < quiet.below && run.timeMs < quiet.untilMs
+    const { run, number, nextRunMs = run.timeMs } = fork
+    const isQuiet = quiet && number > quiet.above && number < quiet.below && nextRunMs < quiet.untilMs
     return this.record(run, isQuiet ? fork.ifHeld : this.decide(fork))
   }
 
@@ -85,10 +86,11 @@ export class Lane {
     return outcome
   }
 
-  private decide({ run, inputs, ifPassed, ifHeld }: Fork): RunOutcome {
+  private decide({ run, nextRunMs, inputs, ifPassed, ifHeld }: Fork): RunOutcome {
     const { context } = this
     context.inputs = inputs
     context.nowMs = run.timeMs
+    context.nextRunMs = nextRunMs
     context.trigger = run.input
     const passes = this.spec.passes(context)
     const outcome = passes ? ifPassed : ifHeld

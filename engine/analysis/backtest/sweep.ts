@@ -41,6 +41,7 @@ export async function sweep({ subject, runs, runTail, configs, onProgress }: Rep
     return new Lane(new Ledger(subject), id, spec, sorted, holder && new LaneHold(holder))
   })
 
+  const nextRunClock = program.find(({ step }) => step.id === id)?.nextRunMs
   const before: Parameters<typeof runTail>[2] = { state: {}, settled: {} }
   for (const [at, run] of runs.entries()) {
     if (at % PROGRESS_RUNS === 0) onProgress(at / runs.length)
@@ -50,12 +51,12 @@ export async function sweep({ subject, runs, runTail, configs, onProgress }: Rep
     if (atGate) {
       const ifHeld = after.needsPass && !ifPassed.failure ? EMPTY_OUTCOME : (await runTail(holding, run, before)).outcome
       if (hasOtherState && ifPassed.isFailed !== ifHeld.isFailed) return undefined
-      fork = { run, inputs: atGate.inputs, number: atGate.number, ifPassed, ifHeld }
+      fork = { run, nextRunMs: nextRunClock?.(run.input, run.timeMs), inputs: atGate.inputs, number: atGate.number, ifPassed, ifHeld }
     }
     let ifLimited: RunOutcome | undefined
     // The loop also reaches the lanes that it adds.
     for (const lane of lanes) {
-      if (fork && lane.mustSplit(run)) lanes.push(lane.split())
+      if (fork && lane.mustSplit(fork)) lanes.push(lane.split())
       let outcome: RunOutcome
       if (atHolder && lane.hold?.holds(atHolder)) {
         ifLimited ??= (await runTail(limited, run, before)).outcome

@@ -53,16 +53,22 @@ function owedOutputsOf(steps: readonly BundleStep[], catalogue: Catalogue): stri
   return arrivesOnce ? outputsOf(steps.filter((step) => !brickOf(step)?.settle?.feed)) : []
 }
 
+/** Returns when a step after the agreement has its values, or undefined if no idle value skips it. */
+export function availabilityOf(id: string, steps: readonly BundleStep[], catalogue: Catalogue): Availability | undefined {
+  const needed = [...intermittentValuesOf(steps, catalogue).values()].filter(({ skipped }) => skipped.has(id))
+  return needed.length > 0 ? combine(needed) : undefined
+}
+
 /** Returns the availability of each write and effect that an idle value skips. */
-export const intermittentOutputsOf = cachePerPlan((steps, catalogue): ReadonlyMap<string, Availability> => {
-  const values = [...intermittentValuesOf(steps, catalogue).values()]
-  return new Map(
-    outputsOf(steps).flatMap((id) => {
-      const needed = values.filter(({ skipped }) => skipped.has(id))
-      return needed.length > 0 ? [[id, combine(needed)]] : []
-    }),
-  )
-})
+export const intermittentOutputsOf = cachePerPlan(
+  (steps, catalogue): ReadonlyMap<string, Availability> =>
+    new Map(
+      outputsOf(steps).flatMap((id) => {
+        const availability = availabilityOf(id, steps, catalogue)
+        return availability ? [[id, availability]] : []
+      }),
+    ),
+)
 
 const combine = (parts: readonly (Availability | undefined)[], min = parts.length): Availability => ({
   schedule: { min, of: parts.map((part) => part?.schedule ?? ALWAYS_OPEN) },

@@ -1,6 +1,7 @@
 import { type Brick, type InputTypes, inputPorts, isDecimal, refuseValue, type WorkflowFacts } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
+import { type NextRunClock, nextRunClockOf } from './next-run'
 import { wireName } from './wire-name'
 import { workflowFactsOf } from './workflow-facts'
 
@@ -36,6 +37,7 @@ export interface PreparedStep {
   /** Returns the display name of the value wired to an input port. */
   inputName(port: string): string | undefined
   workflowFacts(): WorkflowFacts
+  nextRunMs: NextRunClock
 }
 
 /** Steps ready to run, any number of times. */
@@ -72,6 +74,7 @@ export function prepare(
     for (const from of waitsFor) dependents[from]?.push(index)
     const names = new Map<string, string | undefined>()
     let facts: WorkflowFacts | undefined
+    let nextRunClock: NextRunClock | undefined
     const loop = step.loop === undefined ? undefined : indexes.get(step.loop)
     return {
       step,
@@ -90,6 +93,10 @@ export function prepare(
       workflowFacts() {
         facts ??= workflowFactsOf(step.id, plan, catalogue)
         return facts
+      },
+      nextRunMs(trigger, nowMs) {
+        nextRunClock ??= nextRunClockOf(step.id, plan, catalogue)
+        return nextRunClock(trigger, nowMs)
       },
     }
   })

@@ -135,6 +135,9 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
   get trigger(): Value {
     return inAgreedOrder(this.given.trigger)
   }
+  get nextRunMs(): number | undefined {
+    return this.prepared.nextRunMs(this.given.trigger, this.nowMs)
+  }
   get ids(): { run: Hex; step: string } | undefined {
     return this.given.run && { run: this.given.run, step: this.prepared.step.id }
   }

@@ -1,14 +1,11 @@
 import type { Availability } from '../../../bricks/kit/definition/source'
 import { describeIdle } from '../../../bricks/kit/hours/describe'
-import { isOpenAt, nextOpening, openTimeBetween } from '../../../bricks/kit/hours/schedule'
+import { isOpenAt, nextOpening, nextOpenRun, openTimeBetween } from '../../../bricks/kit/hours/schedule'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { intermittentOutputsOf } from '../evaluate/availability'
 import { writeSkipsOf } from '../schedule/write-skip'
 import { MAX_SOURCE_WAIT_MS } from './sources/max-wait'
-
-/** How many openings are searched for one that a scheduled run falls into. */
-const MAX_OPENINGS = 14
 
 /** A write of a workflow in which some sources have opening hours or a condition. */
 export interface PlannedWrite {
@@ -66,17 +63,8 @@ export function postponeWhileIdle(
   { schedule, warmUpMs, hasCondition }: Availability,
   { nextDue, lastIdleMs, nowMs }: { nextDue(afterMs: number): number | null; lastIdleMs: number | null; nowMs: number },
 ): number {
-  function firstOpenRun(fromMs: number): number {
-    const firstMs = nextOpening(schedule, fromMs)
-    for (let openMs = firstMs, count = 0; openMs !== undefined && count < MAX_OPENINGS; count++) {
-      const runMs = nextDue(openMs - 1)
-      if (runMs === null) break
-      if (isOpenAt(schedule, runMs)) return runMs
-      openMs = nextOpening(schedule, runMs)
-    }
-    // Hours that no run falls into, or that never open again, must not excuse the write for ever.
-    return firstMs ?? dueMs
-  }
+  // Hours that no run falls into, or that never open again, must not excuse the write for ever.
+  const firstOpenRun = (fromMs: number) => nextOpenRun(schedule, nextDue, fromMs) ?? nextOpening(schedule, fromMs) ?? dueMs
   if (!isOpenAt(schedule, nowMs)) return firstOpenRun(Math.max(dueMs, nowMs))
   const openMs = firstOpenRun(dueMs)
   if (lastIdleMs === null || lastIdleMs < openMs) return openMs

@@ -46,6 +46,7 @@ import { runOrder } from './order'
 import { placeNodes } from './parts'
 import type { Compiled } from './plan'
 import { type Catalogue, findBrick, type ResolvedNode, resolveNode } from './resolve'
+import { hasRunsWithin, runTimesOf } from './run-times'
 import { constantsAt, moveDiagnosticsToInputs, withConstants } from './typed-inputs'
 import { checkUncompared, type Reusables } from './uncompared/check-uncompared'
 
@@ -113,7 +114,16 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
   /** Bricks whose output types are guessed because of an upstream error. A guessed type must not cause a wire to be reported. */
   const guessed = new Set<string>()
   const resolved: ResolvedNode[] = []
-  const workflow = { expectsReaderChecks: expectsReaderChecks(graph.nodes) }
+  const workflow = {
+    expectsReaderChecks: expectsReaderChecks(graph.nodes),
+    hasRunsWithin(spanMs: number) {
+      // A schedule with an error cannot be sampled.
+      const trigger = resolved.find(({ brick }) => brick.kind === 'trigger')
+      const isValid = !diagnostics.some(({ node, severity }) => node === trigger?.node.id && severity === 'error')
+      const times = isValid && trigger?.config ? runTimesOf(trigger.brick, trigger.config) : undefined
+      return times && hasRunsWithin(times, spanMs)
+    },
+  }
   for (const id of [...order, ...cyclic]) {
     const node = nodesById.get(id)
     if (!node) continue

@@ -1,4 +1,5 @@
-import { type Brick, expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
+import { type Brick, expectsReaderChecks } from '../../../bricks/kit'
+import type { VersionContext } from '../../../bricks/kit/brick'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
@@ -6,7 +7,7 @@ import { type Catalogue, newestBrick } from './catalogue'
 /** Warns if a newer version of the brick would behave differently with these settings, and offers the upgrade. */
 export function checkVersion(
   { node, brick, config }: { node: GraphNode; brick: Brick; config?: Record<string, unknown> },
-  workflow: Pick<WorkflowFacts, 'expectsReaderChecks'>,
+  workflow: VersionContext,
   catalogue: Catalogue,
 ): Diagnostic[] {
   const message = config && brick.replaced?.differs(config, node.config, workflow)

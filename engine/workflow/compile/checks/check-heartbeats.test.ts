@@ -11,13 +11,13 @@ const example = graphSchema.parse(
 )
 type Config = (typeof example)['nodes'][number]['config']
 
-const found = (brick: string, config: Config, heartbeatMs: number) =>
+const found = (brick: string, config: Config, heartbeatMs: number, version = 3) =>
   compile(
     {
       ...example,
       nodes: example.nodes.map((node) =>
         node.brick === 'deviation'
-          ? { ...node, config: { ...node.config, heartbeatMs } }
+          ? { ...node, version, config: { ...node.config, heartbeatMs } }
           : example.wires.every(({ to }) => to.node !== node.id)
             ? { ...node, brick, config }
             : node,
@@ -32,6 +32,8 @@ const DAY = 86_400_000
 
 it.each<[string, Config, number, number]>([
   ['cron', { expression: '* * * * *' }, MINUTE, 60 * MINUTE],
+  ['cron', { expression: '* * * * *' }, 2 * MINUTE, 60 * MINUTE],
+  ['cron', { expression: '*/30 * * * *' }, 30 * MINUTE, DAY],
   ['cron', { expression: '0 * * * *' }, 60 * MINUTE, DAY],
   ['cron', { expression: '0 9 * * 1-5' }, DAY, 7 * DAY],
   ['interval', { everyMs: 5 * MINUTE }, MINUTE, 60 * MINUTE],
@@ -42,13 +44,23 @@ it.each<[string, Config, number, number]>([
   expect(warnings(brick, config, longer)).toEqual([])
 })
 it.each<[string, Config, number]>([
-  ['cron', { expression: '* * * * *' }, 2 * MINUTE],
+  ['cron', { expression: '* * * * *' }, 3 * MINUTE],
   // Some of its runs are an hour apart.
-  ['cron', { expression: '0 9,10 * * *' }, 2 * 60 * MINUTE],
+  ['cron', { expression: '0 9,10,11 * * *' }, 3 * 60 * MINUTE],
   ['manual', {}, MINUTE],
   ['price-move', {}, MINUTE],
 ])('a %s of %j does not with one of %i ms', (brick, config, heartbeatMs) => {
   expect(warnings(brick, config, heartbeatMs)).toEqual([])
+})
+it.each<[string, Config, number, string[]]>([
+  ['cron', { expression: '0 18 * * *', timeZone: 'America/New_York' }, 2, ['newer_version']],
+  ['cron', { expression: '0 18 * * *', timeZone: 'America/New_York' }, 3, ['heartbeat_short']],
+  ['cron', { expression: '0 18 * * *' }, 2, ['heartbeat_short']],
+  ['interval', { everyMs: 5 * MINUTE }, 2, ['newer_version']],
+  ['manual', {}, 2, []],
+  ['cron', { expression: 'daily, please' }, 2, ['bad_cron']],
+])('a daily heartbeat after a %s of %j in version %i gives %j', (brick, config, version, codes) => {
+  expect(found(brick, config, DAY, version).map(({ code }) => code)).toEqual(codes)
 })
 it('leaves a schedule that cannot be read to its own message', () => {
   expect(found('cron', { expression: 'every minute, please' }, MINUTE)).toMatchObject([{ severity: 'error', code: 'bad_cron' }])

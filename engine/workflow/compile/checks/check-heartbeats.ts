@@ -1,33 +1,35 @@
 import { type Brick, formatDuration } from '../../../../bricks/kit'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { ResolvedNode } from '../resolve'
+import { hasRunsWithin, runTimesOf, SAMPLE_FROM_MS, SAMPLED_DUE_TIMES } from '../run-times'
 
-/** An arbitrary fixed time from which a schedule is sampled, because the compiler has no clock. */
-const SAMPLE_FROM_MS = Date.UTC(2026, 0, 1)
-/** How many due times are sampled: two months of a daily schedule. */
-const SAMPLED_DUE_TIMES = 60
 const SUGGESTED_HEARTBEATS_MS = [3_600_000, 86_400_000, 7 * 86_400_000, 30 * 86_400_000]
 
-/** Warns of a heartbeat that expires before the next run, which makes every run write. Code: `heartbeat_short`. */
+/** Warns of a heartbeat that is too short for any run to skip its write. Code: `heartbeat_short`. */
 export function checkHeartbeats(nodes: readonly ResolvedNode[]): Diagnostic[] {
-  const heartbeats = nodes.flatMap(({ node, brick, config }) => {
-    const heartbeatSetting = config && brick.flow?.heartbeat?.(config)
-    return heartbeatSetting ? [{ node, ...heartbeatSetting }] : []
-  })
   const trigger = nodes.find(({ brick }) => brick.kind === 'trigger')
-  if (heartbeats.length === 0 || !trigger?.config) return []
-  const { brick, config } = trigger
-  return heartbeats.flatMap(({ node, everyMs, path }): Diagnostic[] => {
-    const intervalMs = shortestRunIntervalMs(brick, config, everyMs)
+  const times = trigger?.config && runTimesOf(trigger.brick, trigger.config)
+  if (!trigger || !times) return []
+  return nodes.flatMap(({ node, brick, config }): Diagnostic[] => {
+    const heartbeat = config && brick.flow?.heartbeat?.(config)
+    if (!heartbeat) return []
+    const { everyMs, path } = heartbeat
+    const canSkip = (heartbeatMs: number) => {
+      const landingMs = brick.flow?.heartbeat?.({ ...config, [path]: heartbeatMs }).landingMs
+      // Under an upper limit, a run may skip only if the write of the run after it still lands in time.
+      return landingMs === undefined ? hasRunsWithin(times, heartbeatMs) : hasRunsWithin(times, heartbeatMs - landingMs + 1, 2)
+    }
+    const intervalMs = canSkip(everyMs) ? undefined : shortestRunIntervalMs(trigger.brick, trigger.config, 0)
     if (intervalMs === undefined) return []
-    const longer = SUGGESTED_HEARTBEATS_MS.find((ms) => ms > intervalMs)
+    const longer = SUGGESTED_HEARTBEATS_MS.find((ms) => ms > intervalMs && canSkip(ms))
+    const reason = everyMs > intervalMs ? ' After a skipped run, the next write would land too late.' : ''
     return [
       {
         severity: 'warning',
         code: 'heartbeat_short',
         node: node.id,
         path,
-        message: `Every run writes, even if the value is unchanged: runs are ${formatDuration(intervalMs)} apart, and the heartbeat is only ${formatDuration(everyMs)}.`,
+        message: `Every run writes, even if the value is unchanged: runs are ${formatDuration(intervalMs)} apart, and the heartbeat is only ${formatDuration(everyMs)}.${reason}`,
         ...(longer === undefined
           ? {}
           : { fix: { kind: 'set-config', title: `Set the heartbeat to ${formatDuration(longer)}`, node: node.id, path, value: longer } }),
