@@ -43,7 +43,11 @@ export const releasedSchema = ranSchema.partial({ runId: true })
 export const releasePlanSchema = z.object({
   termsNonce: z.int(),
   limits: z.array(
-    z.object({ node: z.string(), name: z.string(), held: z.object({ value: z.string(), reference: z.string() }).nullable() }),
+    z.object({
+      node: z.string(),
+      name: z.string(),
+      held: z.object({ value: z.string(), reference: z.string(), isFirst: z.boolean().optional() }).nullable(),
+    }),
   ),
   values: releaseActSchema.shape.values.meta({ description: 'The held run’s form values, which the release runs again.' }),
   startsRun: z.boolean().meta({ description: 'False if the release only applies to later runs.' }),

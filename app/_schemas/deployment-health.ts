@@ -10,7 +10,12 @@ const heldValueSchema = z.object({
   node: z.string().meta({ description: 'The id of the brick that holds the value.' }),
   name: z.string().meta({ description: 'The description of its feed, such as BTC/USD, or else the brick’s id.' }),
   value: z.string(),
-  reference: z.string().meta({ description: 'The last written value.' }),
+  reference: z.string().meta({ description: 'The last written value. With `isFirst`, the nearer end of the expected range.' }),
+  isFirst: z.boolean().optional().meta({ description: 'True if no value has been written yet.' }),
+  expected: z
+    .object({ min: z.string(), max: z.string() })
+    .optional()
+    .meta({ description: 'The expected range, if the value is outside it.' }),
   sinceMs: timeMs,
   releaseMs: timeMs.nullable().meta({ description: 'From when a run releases the value if it lasts. Null if only the owner can.' }),
   acceptance: z.record(z.string(), z.string()).meta({ description: 'The brick’s settings with which a new version accepts the value.' }),

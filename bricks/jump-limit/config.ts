@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { type ConfigIssue, compareDecimals, decimalSetting, durationSetting, readDecimal, signedDecimalSetting } from '../kit'
 
-export const configSchema = z.object({
+export const v1ConfigSchema = z.object({
   percent: decimalSetting()
     .refine((percent) => percent !== '0', 'Use more than 0, because a limit of 0 would hold every change.')
     .default('10')
@@ -26,18 +26,45 @@ export const configSchema = z.object({
   }),
 })
 
+const { percent: _, ...releaseSettings } = v1ConfigSchema.shape
+
+export const configSchema = z.object({
+  percent: z
+    .string()
+    .refine(
+      (text) => text === '' || v1ConfigSchema.shape.percent.safeParse(text).success,
+      'Use a plain number above 0, such as 2.5, or leave it empty.',
+    )
+    .default('10')
+    .meta({ ...v1ConfigSchema.shape.percent.meta(), placeholder: 'no limit' }),
+  expectedMin: signedDecimalSetting().optional().meta({
+    title: 'Expected min',
+    widget: 'number',
+    description: 'A lower value is held, even the first one. After a release, the range follows the new level.',
+  }),
+  expectedMax: signedDecimalSetting().optional().meta({ title: 'Expected max', widget: 'number', description: 'A higher value is held.' }),
+  ...releaseSettings,
+  proposed: z.boolean().optional().meta({
+    title: 'Proposed for one provider',
+    widget: 'toggle',
+    description: 'The editor removes a proposed range when you add an independent source. Editing the range turns this off.',
+    advanced: true,
+  }),
+})
+
 export type Config = z.output<typeof configSchema>
 
-/** Reports half an acceptance, and a limit that no fall can exceed. */
-export function checkConfig({ percent, acceptedValue, acceptedHold }: Config): ConfigIssue[] {
-  const issues: ConfigIssue[] = []
+/** Reports half an acceptance, an unusable range, and a limit that no fall can exceed. */
+export function checkConfig(config: Config): ConfigIssue[] {
+  const { percent, expectedMin, acceptedValue, acceptedHold } = config
+  const issues = checkRange(config)
   if ((acceptedValue === undefined) !== (acceptedHold === undefined))
     issues.push({
       code: 'bad_value',
       message: 'Accepted value and Accepted hold only work together. Enter both as “phat deployments --json” gives them, or clear both.',
       path: acceptedValue === undefined ? 'acceptedValue' : 'acceptedHold',
     })
-  if (compareDecimals(readDecimal(percent), readDecimal('100')) >= 0)
+  if (percent !== '' && !(Number(expectedMin) > 0) && compareDecimals(readDecimal(percent), readDecimal('100')) >= 0)
     issues.push({
       code: 'jump_limit_wide',
       severity: 'warning',
@@ -45,4 +72,15 @@ export function checkConfig({ percent, acceptedValue, acceptedHold }: Config): C
       path: 'percent',
     })
   return issues
+}
+
+function checkRange({ percent, expectedMin: min, expectedMax: max }: Config): ConfigIssue[] {
+  const issue = (path: string, message: string) => [{ code: 'bad_value', path, message }]
+  if (min === undefined && max === undefined)
+    return percent === '' ? issue('percent', 'Nothing would be held. Enter a Max jump, or an Expected min and an Expected max.') : []
+  if (min === undefined || max === undefined)
+    return issue(min === undefined ? 'expectedMin' : 'expectedMax', 'Enter both Expected min and Expected max, or clear both.')
+  return compareDecimals(readDecimal(min), readDecimal(max)) < 0
+    ? []
+    : issue('expectedMin', `Expected min (${min}) must be below Expected max (${max}).`)
 }

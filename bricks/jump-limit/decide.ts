@@ -16,6 +16,7 @@ import { isReleased } from '../kit/numbers/released-range'
 import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { eventTimeMs } from '../kit/time/event-time'
 import type { Config } from './config'
+import { crossedEnd, expectedRange } from './expected-range'
 import { readState, type State, startingState } from './state'
 
 const HUNDRED = readDecimal('100')
@@ -26,9 +27,14 @@ function isNear(amount: string, base: string, percent: string): boolean {
   return compareDecimals(multiply(change, HUNDRED), multiply(readDecimal(percent), absolute(readDecimal(base)))) <= 0
 }
 
+/** Whether two held values count as one level. Without a max jump, they may differ by 10 %. */
+const isSameLevel = (amount: string, level: string, { percent }: Config): boolean => isNear(amount, level, percent || '10')
+
 /** An acceptance names its hold by the time at which that began, so it cannot let a later jump through. */
-const isAccepted = ({ percent, acceptedValue, acceptedHold = '' }: Config, amount: string, sinceMs: number): boolean =>
-  acceptedValue !== undefined && parseDate(acceptedHold) === sinceMs && isNear(amount, acceptedValue, percent)
+const isAccepted = (config: Config, amount: string, sinceMs: number): boolean =>
+  config.acceptedValue !== undefined &&
+  parseDate(config.acceptedHold ?? '') === sinceMs &&
+  isSameLevel(amount, config.acceptedValue, config)
 
 interface Run {
   amount: string
@@ -44,21 +50,28 @@ interface Run {
 function decide(config: Config, state: State, { amount, nowMs, eventMs, isInRange }: Run): { next: State; reason?: string } {
   const { percent, releaseAfterMs } = config
   const { reference } = state
-  const passed = { amount, isHeld: false }
-  if (!reference) return { next: { last: passed }, reason: 'no value has been written yet, so the jump limit does not apply' }
-  if (isNear(amount, reference.amount, percent)) return { next: { reference, last: passed } }
+  const { range, ...moved } = expectedRange(config, state)
+  const passed = { ...(reference && { reference }), last: { amount, isHeld: false }, ...moved }
+  const surprise =
+    reference && percent !== '' && !isNear(amount, reference.amount, percent)
+      ? `more than ${percent}\u00a0% from the last written value, ${reference.amount}`
+      : range && crossedEnd(amount, range) && `outside the expected range of ${range.min} to ${range.max}`
+  if (!surprise)
+    return reference || range
+      ? { next: passed }
+      : { next: passed, reason: 'no value has been written yet, so the jump limit does not apply' }
 
   const sinceMs = state.jump?.sinceMs ?? nowMs
-  const level = state.jump && isNear(amount, state.jump.level.amount, percent) ? state.jump.level : { amount, timeMs: eventMs }
-  const released = { reference, last: passed, jump: { sinceMs, level } }
-  const jump = `jump from ${reference.amount} to ${amount}`
+  const level = state.jump && isSameLevel(amount, state.jump.level.amount, config) ? state.jump.level : { amount, timeMs: eventMs }
+  const released = { ...passed, jump: { sinceMs, level } }
+  const jump = reference ? `jump from ${reference.amount} to ${amount}` : `first value of ${amount}`
   if (isInRange) return { next: released, reason: `the owner released the ${jump}` }
   if (isAccepted(config, amount, sinceMs)) return { next: released, reason: `the owner accepted the ${jump}` }
   if (releaseAfterMs !== undefined && eventMs - level.timeMs >= releaseAfterMs)
     return { next: released, reason: `the ${jump} has lasted ${formatDuration(releaseAfterMs)}, and is released` }
   return {
     next: { ...released, last: { amount, isHeld: true } },
-    reason: `Held: ${amount} is more than ${percent}\u00a0% from the last written value, ${reference.amount}`,
+    reason: `Held: ${amount} is ${surprise}`,
   }
 }
 
@@ -82,22 +95,32 @@ export function holds(context: GateContext<Config>): boolean {
 /** Exceeds the rounding error of a double, relative to the value. */
 const FLOAT_MARGIN = 1e-12
 
-/** Returns the values that are certainly near the reference. During a jump there is no such range, because they would end it. */
-export function quietRange({ percent }: Config, stored: Value): QuietRange | undefined {
-  const { reference, jump } = readState(stored)
+/** Returns the values that certainly pass. During a jump there is no such range, because they would end it. */
+export function quietRange(config: Config, stored: Value): QuietRange | undefined {
+  const { percent } = config
+  const state = readState(stored)
+  const { reference, jump } = state
   if (!reference || jump) return undefined
   const value = Number(reference.amount)
-  const width = Math.abs(value) * ((Number(percent) / 100) * (1 - FLOAT_MARGIN) - FLOAT_MARGIN)
-  return { above: value - width, below: value + width, untilMs: Number.POSITIVE_INFINITY }
+  const width = percent === '' ? Infinity : Math.abs(value) * ((Number(percent) / 100) * (1 - FLOAT_MARGIN) - FLOAT_MARGIN)
+  const { min = -Infinity, max = Infinity } = expectedRange(config, state).range ?? {}
+  return { above: Math.max(value - width, Number(min)), below: Math.min(value + width, Number(max)), untilMs: Number.POSITIVE_INFINITY }
 }
 
 /** Describes the value that the newest run held, if it held one. */
 export function heldValue(config: Config, stored: unknown): HeldValue | undefined {
-  const { reference, last, jump } = readState(stored)
-  if (!reference || !jump || !last?.isHeld) return undefined
+  const state = readState(stored)
+  const { last, jump } = state
+  if (!jump || !last?.isHeld) return undefined
+  const { range } = expectedRange(config, state)
+  const limit = range && crossedEnd(last.amount, range)
+  const reference = state.reference?.amount ?? limit
+  if (reference === undefined) return undefined
   return {
     value: last.amount,
-    reference: reference.amount,
+    reference,
+    ...(!state.reference && { isFirst: true }),
+    ...(limit && { expected: range }),
     sinceMs: jump.sinceMs,
     releaseMs: config.releaseAfterMs === undefined ? null : jump.level.timeMs + config.releaseAfterMs,
     acceptance: { acceptedValue: last.amount, acceptedHold: new Date(jump.sinceMs).toISOString() },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import jumpLimit from '.'
-import { heldValue } from './decide'
+import { heldValue, quietRange } from './decide'
 import { afterWrite } from './state'
 
 const HOUR_MS = 3_600_000
@@ -73,4 +73,57 @@ it('reports settings that would not do what they seem to', () => {
   expect(issuesOf({ acceptedValue: '40' })).toMatchObject([{ code: 'bad_value', path: 'acceptedHold' }])
   expect(issuesOf({ percent: '100' })).toMatchObject([{ code: 'jump_limit_wide', severity: 'warning' }])
   expect(jumpLimit.config.safeParse({ percent: '0' }).success).toBe(false)
+})
+
+const PRICE = { percent: '', expectedMin: '16', expectedMax: '400' }
+const SIGNED = { percent: '', expectedMin: '-50', expectedMax: '50' }
+
+// “!” marks a value that must be held, and “+” one that the owner releases for that run only.
+it.each([
+  ['a first value in cents', PRICE, '8000! 80'],
+  ['any move within the range', PRICE, '80 16 400 400.01! 15.99! 0!'],
+  ['a crash that then hovers around the old min', PRICE, '80 12! 12+ 11 17 15 2.4 2.39! 60 61!'],
+  ['a reply in cents after a collapse', PRICE, '80 0.8+ 0.7 70!'],
+  ['a released first value', PRICE, '8000! 8000+ 8100'],
+  ['a narrow range', { ...PRICE, expectedMin: '1', expectedMax: '1.25' }, '1 0.5+ 0.4 0.39! 0.625 0.63!'],
+  ['a signed series', SIGNED, '1 0 -30 60! 60+ -50 160 161! -51! -200+ -400 -401! 160'],
+  ['a range from 0', { ...SIGNED, expectedMin: '0' }, '-1! 0 50'],
+  ['both limits', { ...PRICE, percent: '10' }, '17 20! 15.9! 16'],
+])('holds only what is unexpected: %s', async (_, config, series) => {
+  let state: Value = null
+  for (const [nowMs, text] of series.split(' ').entries()) {
+    const value = text.replace(/[!+]/, '')
+    const quiet = quietRange(config, state)
+    const release = text.endsWith('+') && { released: { min: value, max: value } }
+    const { outputs, remembered = null } = await runBrick(jumpLimit, { config, inputs: { value }, state, nowMs, ...release })
+    expect(outputs, text).toEqual(text.endsWith('!') ? {} : { value })
+    if (quiet && text !== value) expect(Number(value) > quiet.above && Number(value) < quiet.below, text).toBe(false)
+    state = afterWrite(remembered, nowMs)
+  }
+})
+
+it('describes a held first value, so that it raises an alert and can be released', async () => {
+  const { remembered, reasons } = await runBrick(jumpLimit, { config: PRICE, inputs: { value: '8000' } })
+  expect(reasons).toEqual(['Held: 8000 is outside the expected range of 16 to 400'])
+  expect(heldValue(PRICE, remembered)).toMatchObject({
+    value: '8000',
+    reference: '400',
+    isFirst: true,
+    expected: { min: '16', max: '400' },
+  })
+})
+
+it('keeps a moved range when the feed has a newer value, and drops it for a new setting', async () => {
+  const { state } = await play(['80', '12', '12.5', '17'], { ...PRICE, releaseAfterMs: HOUR_MS })
+  const run = { inputs: { value: '14' }, state, settled: [{ amount: '18', updatedAtMs: 9 * HOUR_MS }] }
+  expect((await runBrick(jumpLimit, { ...run, config: PRICE })).outputs).toEqual({ value: '14' })
+  expect((await runBrick(jumpLimit, { ...run, config: { ...PRICE, expectedMin: '15' } })).outputs).toEqual({})
+})
+
+it.each([
+  [{ percent: '' }, 'percent'],
+  [{ expectedMin: '1' }, 'expectedMax'],
+  [{ expectedMin: '2', expectedMax: '2' }, 'expectedMin'],
+])('refuses the limits %j', (config, path) => {
+  expect(jumpLimit.check?.({ config: jumpLimit.config.parse(config), inputs: {} })).toMatchObject([{ code: 'bad_value', path }])
 })

@@ -3,6 +3,7 @@ import { isDecimal, type SettledValue, type Value } from '../kit'
 
 const decimal = z.string().refine(isDecimal)
 const timedSchema = z.object({ amount: decimal, timeMs: z.int() })
+const rangeSchema = z.object({ min: decimal, max: decimal })
 
 const stateSchema = z.object({
   /** The last value that was written. */
@@ -14,12 +15,20 @@ const stateSchema = z.object({
    * later ones have stayed near, and its time.
    */
   jump: z.object({ sinceMs: z.int(), level: timedSchema }).exactOptional(),
+  /** Set once the expected range has followed a written value. It applies only while `from` is the configured range. */
+  moved: z.object({ from: rangeSchema, to: rangeSchema }).exactOptional(),
 })
 
+export type Range = z.output<typeof rangeSchema>
 export type State = z.output<typeof stateSchema>
 
 /** Parses the stored state. The state that another brick left under the same id counts as empty. */
 export const readState = (state: unknown): State => stateSchema.safeParse(state).data ?? {}
+
+const withReference = ({ moved }: State, amount: string, timeMs: number): State => ({
+  reference: { amount, timeMs },
+  ...(moved && { moved }),
+})
 
 /**
  * Returns the state that a run starts from. A feed knows of writes that the state has missed: those before the brick was added or its
@@ -28,14 +37,15 @@ export const readState = (state: unknown): State => stateSchema.safeParse(state)
 export function startingState(stored: Value, feeds: readonly SettledValue[] | null): State {
   let state = readState(stored)
   for (const { amount, updatedAtMs, otherValue } of feeds ?? [])
-    if (!otherValue && updatedAtMs > (state.reference?.timeMs ?? 0)) state = { reference: { amount, timeMs: updatedAtMs } }
+    if (!otherValue && updatedAtMs > (state.reference?.timeMs ?? 0)) state = withReference(state, amount, updatedAtMs)
   return state
 }
 
 /** Makes the value that passed the reference. */
 export function afterWrite(stored: Value, timeMs: number): Value {
-  const { reference, last } = readState(stored)
+  const state = readState(stored)
+  const { reference, last } = state
   // A feed ignores the value of a message that is older than its own.
   const isIgnored = reference !== undefined && timeMs < reference.timeMs
-  return !last || last.isHeld || isIgnored ? stored : { reference: { amount: last.amount, timeMs } }
+  return !last || last.isHeld || isIgnored ? stored : withReference(state, last.amount, timeMs)
 }

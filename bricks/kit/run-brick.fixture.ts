@@ -3,6 +3,7 @@ import type { Hex } from './chains/hex'
 import type { ExecuteContext, SettledValue } from './definition/execute'
 import type { FaultData } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
+import type { ReleasedRange } from './numbers/released-range'
 import type { PortValues, Value } from './types/values'
 
 /** The result of running a brick in a test: its outputs, the reasons that it reported and the state that it stored. */
@@ -28,6 +29,7 @@ interface Given {
   offChain?: boolean
   state?: Value
   settled?: readonly SettledValue[] | null
+  released?: ReleasedRange
   note?: (choice: string, said: string) => void
 }
 
@@ -52,6 +54,7 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
       remembered = state
     },
     settled: given.settled ?? null,
+    released: given.released,
     explain: (reason: string) => reasons.push(reason),
     note: given.note ?? (() => {}),
   }

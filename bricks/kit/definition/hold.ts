@@ -5,8 +5,12 @@ import type { GateContext, QuietRange } from './gate'
 export interface HeldValue {
   /** The value of the newest run. */
   value: string
-  /** The last value that was written. */
+  /** The last value that was written. With `isFirst`, it is the end of the expected range that the value lies beyond. */
   reference: string
+  /** Set if no value has been written yet. */
+  isFirst?: boolean | undefined
+  /** The expected range, if the value is outside it. */
+  expected?: { min: string; max: string } | undefined
   /** The time of the first run that was held. */
   sinceMs: number
   /** From when a run releases the value if it stays as it is, or null if only the owner can release it. */

@@ -80,7 +80,8 @@ export async function releaseValues(client: Client, signer: Signer, selected: Se
   const untilMs = Math.ceil((Date.now() + durationMs) / MINUTE_MS) * MINUTE_MS
   for (const range of ranges) {
     const held = limits.find(({ node }) => node === range.node)?.held
-    const jump = held && ` (last written ${held.reference}, held ${held.value}${isReleased(held.value, range) ? '' : ', which stays held'})`
+    const written = held?.isFirst ? 'nothing written yet' : `last written ${held?.reference}`
+    const jump = held && ` (${written}, held ${held.value}${isReleased(held.value, range) ? '' : ', which stays held'})`
     say(`${range.name}: ${range.min} to ${range.max}${jump ?? ''}`)
   }
   for (const { name, value } of values ?? []) say(`The form runs again with ${name} = ${value}.`)

@@ -187,7 +187,13 @@ function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding 
 
 /** The message has no figures, because a status page shows it, and a value that was not written is private. */
 const findHold = ([held]: readonly HeldAt[]): Finding | null =>
-  held ? { cause: 'value_held', message: 'A value is held, because it is too far from the last written one.', sinceMs: held.sinceMs } : null
+  held
+    ? {
+        cause: 'value_held',
+        message: `A value is held, because it is ${held.expected ? 'outside the expected range' : 'too far from the last written one'}.`,
+        sinceMs: held.sinceMs,
+      }
+    : null
 
 function findOpenItems({ openItems, repeatFromMs }: HealthFacts): Finding | null {
   if (!openItems) return null

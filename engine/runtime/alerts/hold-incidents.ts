@@ -14,13 +14,16 @@ export const heldNameOf = ({ subject, overText }: Incident): string | undefined 
 
 /** Returns an incident for each held value. Each has a subject of its own, so that no other problem hides it or ends it. */
 export const holdIncidentsOf = (deploymentId: Hex, held: readonly HeldAt[] = []): Incident[] =>
-  held.map(({ node, name, value, reference, sinceMs, releaseMs }) => {
+  held.map(({ node, name, value, reference, expected, sinceMs, releaseMs }) => {
+    const surprise = expected
+      ? `outside the expected range of ${expected.min} to ${expected.max}`
+      : `too far from the last written value, ${reference}`
     const automatic = releaseMs === null ? '' : `, or until ${new Date(releaseMs).toISOString()} if it lasts`
     return {
       deploymentId,
       subject: SUBJECT_PREFIX + node,
       code: 'value_held',
-      text: `${name}: The value ${value} is too far from the last written value, ${reference}. It is held until you release it${automatic}.`,
+      text: `${name}: The value ${value} is ${surprise}. It is held until you release it${automatic}.`,
       remedy: holdRemedy(deploymentId),
       overText: `“${name}” is no longer held. No action is needed.`,
       mend: null,

@@ -12,8 +12,15 @@ import { Notice } from './notice'
 
 const ReleaseDialog = lazyComponent(() => import('./release-dialog').then(({ ReleaseDialog }) => ReleaseDialog), { rare: true })
 
-const describeJump = ({ name, value, reference }: HeldValue): string =>
-  texts.jump(name, formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))
+const describeJump = ({ name, value, reference, expected }: HeldValue): string =>
+  expected
+    ? texts.unexpected(
+        name,
+        formatNumber(value, { among: [expected.min, expected.max] }),
+        formatNumber(expected.min),
+        formatNumber(expected.max),
+      )
+    : texts.jump(name, formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))
 
 /** The values that a deployment holds, and the way to release them. */
 export function HoldNotice({ deployment, held }: { deployment: Deployment; held: readonly HeldValue[] }) {

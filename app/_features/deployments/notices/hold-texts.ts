@@ -4,6 +4,8 @@ const MAX_NAMES = 5
 export const holdTexts = {
   lead: (count: number) => (count === 1 ? 'A value is held.' : `${count} values are held.`),
   jump: (name: string, value: string, reference: string) => `${name}: ${value} is too far from the last written value, ${reference}.`,
+  unexpected: (name: string, value: string, min: string, max: string) =>
+    `${name}: ${value} is outside the expected range of ${min} to ${max}.`,
   jumps: (names: readonly string[]) =>
     `${names.slice(0, MAX_NAMES).join(', ')}${names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''} moved too far.`,
   check: 'Check the source.',
@@ -17,6 +19,7 @@ export const releaseTexts = {
   title: 'Release held values',
   columns: ['Feed', 'Written', 'Held', 'Range'],
   range: (min: string, max: string) => `${min} to ${max}`,
+  unwritten: 'nothing',
   margin: 'Further move',
   badMargin: 'Enter a number below 100.',
   effect: (hours: number, startsRun: boolean) =>

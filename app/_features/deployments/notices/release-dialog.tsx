@@ -98,7 +98,7 @@ function ReleaseForm({ deployment, plan, onClose }: Props & { plan: Plan }) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ node, name, reference, value, min, max }) => (
+            {rows.map(({ node, name, reference, isFirst, value, min, max }) => (
               <tr key={node}>
                 <td className="text-left">
                   {rows.length === 1 ? (
@@ -113,7 +113,7 @@ function ReleaseForm({ deployment, plan, onClose }: Props & { plan: Plan }) {
                     />
                   )}
                 </td>
-                <td className="pl-3 text-ink-2">{formatNumber(reference, { among: [value] })}</td>
+                <td className="pl-3 text-ink-2">{isFirst ? texts.unwritten : formatNumber(reference, { among: [value] })}</td>
                 <td className="pl-3 font-strong">{formatNumber(value, { among: [reference] })}</td>
                 <td className="pl-3">{texts.range(formatNumber(min, { among: [max] }), formatNumber(max, { among: [min] }))}</td>
               </tr>

@@ -37,7 +37,8 @@ export const runCodes: CodeGroup = {
     },
     value_held: {
       title: 'A value is held',
-      cause: 'The new value differs from the last written value by more than the Jump limit brick allows, so it is not written.',
+      cause:
+        'The new value differs from the last written value by more than the Jump limit brick allows, or is outside its expected range, so it is not written.',
       remedy:
         'Check the source. If the value is right, choose Release on the deployment’s page, or run “phat deployments release”. Writes also resume as soon as a run gets a value within the limit.',
     },

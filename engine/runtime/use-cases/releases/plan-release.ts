@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { canonicalJson, Fault, inputPorts } from '../../../../bricks/kit'
+import { canonicalJson, Fault, type HeldValue, inputPorts } from '../../../../bricks/kit'
 import type { DeploymentRecord } from '../../../interfaces'
 import { namedHoldersOf } from '../../../protocol/attest/holders'
 import { explainInvalidRelease } from '../../../protocol/attest/releases'
@@ -21,7 +21,7 @@ const HOUR_MS = 3_600_000
 /** What a client needs to draft a release. */
 export interface ReleasePlan extends Pick<ReleaseAct, 'termsNonce' | 'values'> {
   /** Every Jump limit of the running version. `held` is null if it holds nothing. */
-  limits: { node: string; name: string; held: { value: string; reference: string } | null }[]
+  limits: { node: string; name: string; held: Pick<HeldValue, 'value' | 'reference' | 'isFirst'> | null }[]
   /** False if the release only applies to later runs. */
   startsRun: boolean
   /** The suggested duration. */
@@ -39,7 +39,7 @@ export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan>
   const { content } = loaded.bundle
   const holders = namedHoldersOf(content, catalogue)
   const heldValues = heldValuesOf(holders, (await store.state(id)).values)
-  const held = new Map(heldValues.map(({ node, value, reference }) => [node, { value, reference }]))
+  const held = new Map(heldValues.map(({ node, value, reference, isFirst }) => [node, { value, reference, ...(isFirst && { isFirst }) }]))
   const { delivery, watch, scheduledOnly, form } = requireTrigger(triggerOf(content, catalogue, id))
   const repeatsOutput = hasUnheldOutput(deps, loaded, held.keys())
   const isRunnable = deployment.status === 'running' && !repeatsOutput && !delivery && !watch && !scheduledOnly

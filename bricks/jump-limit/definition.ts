@@ -1,0 +1,54 @@
+import { defineBrick, formatDuration, formatType, type PortValues } from '../kit'
+import { type Config, checkConfig, type configSchema, type v1ConfigSchema } from './config'
+import { heldValue, holds, quietRange } from './decide'
+import { afterWrite, readState } from './state'
+
+/** Defines either version. They differ only in their settings. */
+export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema | typeof configSchema) =>
+  defineBrick({
+    id: 'jump-limit',
+    version,
+    kind: 'state',
+    title: 'Jump limit',
+    summary: 'Holds a value that is too far from the last written one, and raises an alert.',
+    keywords: ['spike', 'outlier', 'circuit breaker', 'max change', 'sanity check', 'stock split'],
+    icon: 'shield-check',
+    needs: [],
+    config,
+    inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
+    outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'decimal' }),
+    state: {
+      reads: 'settled',
+      accumulatingOutputs: [],
+      afterWrite,
+    },
+    stateful: true,
+    // `withheldOutputs` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
+    flow: { hold: { holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined } },
+    check: ({ config }) => checkConfig(config),
+    codes: {
+      jump_limit_wide: {
+        title: 'The jump limit lets every fall through',
+        cause:
+          'A positive value cannot fall by more than 100 % without changing its sign, so a limit of 100 % or more can block a rise but never a fall.',
+        remedy: 'Use less than 100 %, or set a minimum with Bound.',
+      },
+    },
+    summaryPhrase: ({ releaseAfterMs, ...limits }: Config) =>
+      `hold ${describeLimits(limits)} ${releaseAfterMs === undefined ? 'until it is accepted' : `for ${formatDuration(releaseAfterMs)}`}`,
+    editor: {
+      subtitle: ({ percent, proposed }: Config) => (percent !== '' ? 'From the last write' : proposed ? 'Proposed range' : 'Your range'),
+      rows: ({ percent, expectedMin, expectedMax, releaseAfterMs, acceptedValue }: Config) => [
+        ...(percent === '' ? [] : [{ label: 'Max jump', value: `${percent}\u00a0%` }]),
+        ...(expectedMin && expectedMax ? [{ label: 'Expected', value: `${expectedMin} to ${expectedMax}` }] : []),
+        { label: 'Release', value: releaseAfterMs === undefined ? 'by the owner' : `after ${formatDuration(releaseAfterMs)}` },
+        ...(acceptedValue === undefined ? [] : [{ label: 'Accepted', value: acceptedValue }]),
+      ],
+    },
+    execute: (context): PortValues => (holds(context) ? {} : { value: context.inputs.value ?? null }),
+  })
+
+function describeLimits({ percent, expectedMin, expectedMax }: Config): string {
+  const range = expectedMin && expectedMax && `a value outside ${expectedMin} to ${expectedMax}`
+  return [percent && `a jump of more than ${percent}\u00a0%`, range].filter(Boolean).join(' or ') || 'a jump'
+}
