@@ -57,6 +57,14 @@ export interface VersionDifference<Config> {
   differs(config: Config, settings: Readonly<Record<string, unknown>>, workflow?: VersionContext): string | undefined
   /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
+  /**
+   * Returns a question if the upgrade could also loosen a guard, which only the owner may decide. `keep` is the title of the plain upgrade,
+   * and `loosen` that of the upgrade to `settings`.
+   */
+  ask?(
+    config: Config,
+    settings: Readonly<Record<string, unknown>>,
+  ): { question: string; keep: string; loosen: string; settings: Record<string, unknown> } | undefined
 }
 
 /**

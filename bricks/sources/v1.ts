@@ -1,16 +1,30 @@
 import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
+import { loosenRanges } from '../kit/sources/loosen-ranges'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { defineSources } from './definition'
 import { voterOf } from './read-source'
 
 /** Version 1 applies every range before it compares the sources, has no spread limit, and gives each URL a vote. */
-export default { ...defineSources(1), replaced: { differs } }
+export default { ...defineSources(1), replaced: { differs, ask } }
+
+const hasRange = (sources: SourcesConfig['sources']): boolean => sources.some(({ guards: { range } }) => range?.min || range?.max)
+
+/** Version 1 does not record whether a range was proposed or typed. */
+function ask({ sources }: SourcesConfig, settings: Readonly<Record<string, unknown>>) {
+  if (!hasRange(sources) || countProviders(sources.map(voterOf)) < 2) return undefined
+  return {
+    question: 'May sources that agree outrank the ranges? A range that you keep still refuses such a crash.',
+    keep: 'Upgrade, keep the ranges',
+    loosen: 'Upgrade, let sources outrank them',
+    settings: loosenRanges(settings),
+  }
+}
 
 function differs({ sources, maxSpread }: SourcesConfig): string | undefined {
   const providers = countProviders(sources.map(voterOf))
   if (providers < 2) return undefined
   const faults = [
-    sources.some(({ guards: { range } }) => range?.min || range?.max) && 'refuses a crash beyond a range even if all sources show it',
+    hasRange(sources) && 'refuses a crash beyond a range even if all sources show it',
     providers >= MIN_PROVIDERS_APART && maxSpread !== '0' && `gives no value while the sources are more than ${maxSpread}\u00a0% apart`,
     providers < sources.length && 'counts several URLs of one provider as independent sources',
   ].filter(Boolean)

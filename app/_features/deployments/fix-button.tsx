@@ -20,8 +20,8 @@ const texts = deploymentTexts.notices
 interface FixButtonProps {
   workflowId: string
   title: string
-  /** Returns the fixed graph, or undefined if the workflow no longer has the brick to fix. */
-  fix(graph: Graph): Promise<Graph> | Graph | undefined
+  /** Returns the fixed graph, null if the user cancelled, or undefined if the workflow no longer has the brick to fix. */
+  fix(graph: Graph): Promise<Graph | null> | Graph | undefined
 }
 
 /** Applies a fix to a deployment’s workflow, saves it, and opens the deploy sheet. */
@@ -32,6 +32,7 @@ export function FixButton({ workflowId, title, fix }: FixButtonProps) {
     async () => {
       const workflow = await callApi(routes.getWorkflow, { params: { id: workflowId } })
       const graph = await fix(workflow.graph)
+      if (graph === null) return
       if (!graph) return void toast.warn(texts.mendGone)
       const { revision } = await callApi(routes.saveWorkflow, { params: { id: workflowId }, body: { revision: workflow.revision, graph } })
       void refreshQueries('workflows')

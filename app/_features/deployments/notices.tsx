@@ -5,8 +5,6 @@ import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
-import type { Graph } from '@/engine/core'
-import { FixButton } from './fix-button'
 import { healthRemedies } from './health-remedies'
 import { ALERT_HEADLINES, AlertBanner } from './notices/alert-banner'
 import { FailureNotice } from './notices/failure-notice'
@@ -26,7 +24,7 @@ const IdleNotices = lazyComponent(() => import('./notices/idle-notices').then(({
 const AbandonedNotice = lazyComponent(() => import('./notices/abandoned-notice').then(({ AbandonedNotice }) => AbandonedNotice), {
   rare: true,
 })
-
+const OutdatedNotice = lazyComponent(() => import('./notices/outdated-notice').then(({ OutdatedNotice }) => OutdatedNotice), { rare: true })
 const ProposalNotices = lazyComponent(() => import('./notices/proposal-notices').then(({ ProposalNotices }) => ProposalNotices), {
   rare: true,
 })
@@ -98,7 +96,9 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
         />
       ))}
       {deployment.approvers && status !== 'closed' && <ProposalNotices deployment={deployment} />}
-      <OutdatedBricks deployment={deployment} workflowId={editableWorkflowId} />
+      {(deployment.outdatedBricks.length > 0 || deployment.overrulingRanges) && (
+        <OutdatedNotice deployment={deployment} workflowId={editableWorkflowId} />
+      )}
       {workflow?.ahead && status !== 'closed' && (
         <Notice
           icon={<PencilLine size={14} />}
@@ -169,33 +169,6 @@ function RecoveryNotice({ recovery }: Pick<Deployment, 'recovery'>) {
       action={<TabLink tab="settings">{texts.toOperators}</TabLink>}
     >
       {recovery.problems[0]?.message}
-    </Notice>
-  )
-}
-
-const upgradeBricks = async (graph: Graph) => (await import('./upgrade-bricks')).upgradeBricks(graph)
-
-/** Warns about old brick versions, and offers to upgrade them in the workflow. */
-function OutdatedBricks({ deployment: { outdatedBricks, role }, workflowId }: { deployment: Deployment; workflowId: string | undefined }) {
-  if (outdatedBricks.length === 0) return null
-  // The button cannot edit the definition of a custom brick.
-  const canUpgrade = workflowId !== undefined && outdatedBricks.some(({ customBrick }) => customBrick === undefined)
-  return (
-    <Notice
-      icon={<TriangleAlert size={14} />}
-      lead={texts.outdatedLead}
-      action={canUpgrade && <FixButton workflowId={workflowId} title={texts.upgrade} fix={upgradeBricks} />}
-      details={
-        <ul className="basis-full space-y-1 break-words pb-1 text-ink-2 sm:pl-5.5">
-          {outdatedBricks.map(({ node, title, version, message }) => (
-            <li key={`${node} ${message}`}>
-              <span className="font-medium text-ink">{texts.outdatedBrick(title, version, node)}</span> {message}
-            </li>
-          ))}
-        </ul>
-      }
-    >
-      {workflowId === undefined && role !== 'viewer' ? texts.outdatedWithoutWorkflow : texts.outdated}
     </Notice>
   )
 }

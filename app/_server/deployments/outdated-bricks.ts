@@ -1,23 +1,23 @@
 import type { DeploymentSummary, OutdatedBrick } from '@/app/_schemas'
-import { compile, expandGraph, findBrick, type Graph, graphSchema, upgradeFixOf } from '@/engine/core'
+import { listOverrulingRanges } from '@/engine/analysis/consequences'
+import { compile, expandGraph, findBrick, type Graph, graphSchema, makeBundle, upgradeFixOf } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { findVersionGraph } from './version-graphs'
 
 type Deployed = Pick<DeploymentSummary, 'version' | 'status'> & { id: string; bundleId: string }
+type Findings = Pick<DeploymentSummary, 'outdatedBricks' | 'overrulingRanges'>
 
+const NONE: Findings = { outdatedBricks: [] }
 const MAX_CACHED = 50_000
 /** A deployed version never changes, so its graph is compiled once per process. */
-const cache = new Map<string, OutdatedBrick[]>()
+const cache = new Map<string, Findings>()
 const keyOf = ({ id, version, bundleId }: Deployed) => `${id} ${version} ${bundleId}`
 
-/** Adds to each deployment the warnings that the editor shows for its old brick versions. A closed deployment has none. */
-export async function withOutdatedBricks<Row extends Deployed>(
-  db: Database,
-  rows: readonly Row[],
-): Promise<(Row & { outdatedBricks: OutdatedBrick[] })[]> {
+/** Adds to each deployment the warnings about its old brick versions, and about ranges that overrule its sources. A closed deployment has none. */
+export async function withOutdatedBricks<Row extends Deployed>(db: Database, rows: readonly Row[]): Promise<(Row & Findings)[]> {
   if (cache.size > MAX_CACHED) cache.clear()
-  const found = new Map(rows.map((row) => [row.id, row.status === 'closed' ? [] : cache.get(keyOf(row))]))
+  const found = new Map(rows.map((row) => [row.id, row.status === 'closed' ? NONE : cache.get(keyOf(row))]))
   const missing = rows.filter(({ id }) => found.get(id) === undefined)
   const stored = await storedGraphs(db, missing)
   for (const row of missing) {
@@ -27,7 +27,7 @@ export async function withOutdatedBricks<Row extends Deployed>(
     cache.set(keyOf(row), outdated)
     found.set(row.id, outdated)
   }
-  return rows.map((row) => ({ ...row, outdatedBricks: found.get(row.id) ?? [] }))
+  return rows.map((row) => ({ ...row, ...(found.get(row.id) ?? NONE) }))
 }
 
 /** Loads the graphs of the deployments’ newest versions in one query. Versions deployed by the first release have no stored graph. */
@@ -39,9 +39,10 @@ async function storedGraphs(db: Database, rows: readonly Deployed[]): Promise<Ma
 }
 
 /** Compiles the expanded graph, because the compiler offers no upgrade for a brick inside a custom brick. */
-function findOutdatedBricks(packed: Graph): OutdatedBrick[] {
+function findOutdatedBricks(packed: Graph): Findings {
   const { graph, parents } = expandGraph(packed)
-  return compile(graph, catalogue).diagnostics.flatMap((diagnostic) => {
+  const { diagnostics, compiled } = compile(graph, catalogue)
+  const outdatedBricks = diagnostics.flatMap((diagnostic): OutdatedBrick[] => {
     const upgrade = upgradeFixOf(diagnostic)
     const node = graph.nodes.find(({ id }) => id === upgrade?.node)
     if (!upgrade || !node) return []
@@ -50,7 +51,12 @@ function findOutdatedBricks(packed: Graph): OutdatedBrick[] {
     const outdated = { node: id, brick, title, version, newestVersion: upgrade.version, message: diagnostic.message }
     const customBrick = parents.get(id)?.definition.name
     if (customBrick === undefined) return [outdated]
-    const message = `${diagnostic.message} It is inside the custom brick “${customBrick}”: upgrade it there, or unpack that first.`
+    const message = `${diagnostic.message} It is inside the custom brick “${customBrick}”: choose “Review update” in the editor if it is offered, or else upgrade it there.`
     return [{ ...outdated, customBrick, message }]
   })
+  const overrulingRanges = (compiled ? listOverrulingRanges(makeBundle(compiled).content) : []).map((range) => {
+    const customBrick = parents.get(range.node)?.definition.name
+    return customBrick === undefined ? range : { ...range, customBrick }
+  })
+  return { outdatedBricks, ...(overrulingRanges.length > 0 && { overrulingRanges }) }
 }

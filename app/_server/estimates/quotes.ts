@@ -1,7 +1,7 @@
 import type { ChainCost, DeploymentTarget, Quote, RouteCall, routes, TargetCheck } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
-import { stateWarnings } from '@/engine/analysis/consequences'
+import { floorWarnings, loosenedRangeWarnings, stateWarnings } from '@/engine/analysis/consequences'
 import {
   type BundleContent,
   type DeploymentTerms,
@@ -212,6 +212,11 @@ export async function quote(
     warnings: [
       ...termsWarnings({ content, terms }, replaced, chainFacts),
       ...(await readFinalityWarnings(content, terms)),
+      ...floorWarnings(content, {
+        calls,
+        amounts: new Map(views.flatMap(({ node, feed }) => (feed?.now.state === 'live' ? [[node, feed.now.amount]] : []))),
+      }),
+      ...(running ? loosenedRangeWarnings({ was: running.bundle.content, now: content }) : []),
       ...stateWarnings({ content, terms }, replaced),
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),

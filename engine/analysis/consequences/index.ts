@@ -11,6 +11,8 @@ export {
 } from './list-proposed-consequences'
 export { listUpgradeConsequences } from './list-upgrade-consequences'
 export { STATE_CODES } from './lost-state'
+export { listOverrulingRanges, loosenRange, type OverrulingRange } from './ranges/overruling-ranges'
+export { floorWarnings, loosenedRangeWarnings } from './ranges/range-warnings'
 export { listRehearsedDifference, listWeakCommittee } from './risky-data'
 export { stateWarnings } from './state-warnings'
 export { consequenceTexts as sharedTexts } from './texts'

@@ -39,13 +39,27 @@ const HARMLESS_IN_REQUEST = ['timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'h
 
 /** Returns the entries of a Sources brick’s setting `sources`, or none for any other value. */
 export const entriesOf = (sources: unknown) => listedSourceSchema.array().safeParse(sources).data ?? []
-const minSourcesOf = ({ config }: BundleStep): number => Number(config.minSources ?? defaultMinSources(entriesOf(config.sources).length))
+export const minSourcesOf = ({ config }: BundleStep): number =>
+  Number(config.minSources ?? defaultMinSources(entriesOf(config.sources).length))
 
 /** Identifies what an entry of Sources reads. Its name, keys and guards do not count. */
 function readingOf({ request: { url, ...request }, format, confirmed, combine }: ListedSource, step: BundleStep): string {
   const settings = Object.entries(request).filter(([name]) => !HARMLESS_IN_REQUEST.includes(name))
   return canonicalJson([withoutKeys(url, step), Object.fromEntries(settings), format, confirmed, combine ?? 'sum'])
 }
+
+/** Says how a source’s ranges become looser, if they do. */
+function judgeRanges(was: ListedSource['guards'], now: ListedSource['guards']): 'wider' | 'outranked' | undefined {
+  const [before, after] = [limitsAlone(was), limitsAlone(now)]
+  if (after.min < before.min || after.max > before.max) return 'wider'
+  return lowered(was.range?.min, now.range?.min) || raised(was.range?.max, now.range?.max) ? 'outranked' : undefined
+}
+
+/** Returns the limits of a source that no other provider confirms. */
+const limitsAlone = ({ range, proposedRange, positive }: ListedSource['guards']) => ({
+  min: Math.max(limitOf(range?.min, -Infinity), limitOf(proposedRange?.min, -Infinity), positive ? Number.MIN_VALUE : -Infinity),
+  max: Math.min(limitOf(range?.max, Infinity), limitOf(proposedRange?.max, Infinity)),
+})
 
 /** Lists the changes to the entries of Sources that can do harm. An added entry and a stricter guard are harmless. */
 export function judgeEntries(was: BundleStep, now: BundleStep): { cause: string; risk?: Risk }[] {
@@ -56,11 +70,11 @@ export function judgeEntries(was: BundleStep, now: BundleStep): { cause: string;
     const alike = entries.filter((entry) => readingOf(entry, now) === readingOf(old, now))
     const next = alike.find((entry) => entry.name === name) ?? alike[0] ?? entries.find((entry) => entry.name === name)
     if (!next) return [{ cause: texts.removed(name) }]
-    const { maxAgeMs, range, openingHours = '' } = next.guards
+    const { maxAgeMs, openingHours = '' } = next.guards
     const changes: ReturnType<typeof judgeEntries> = alike.length > 0 ? [] : [{ cause: texts.otherReading(name) }]
     if (raised(guards.maxAgeMs, maxAgeMs)) changes.push({ cause: texts.older(name), risk: 'stale' })
-    if (lowered(guards.range?.min, range?.min) || raised(guards.range?.max, range?.max))
-      changes.push({ cause: texts.wider(name), risk: 'range' })
+    const loosening = judgeRanges(guards, next.guards)
+    if (loosening) changes.push({ cause: texts[loosening](name), risk: 'range' })
     if (openingHours !== (guards.openingHours ?? ''))
       changes.push({ cause: texts.otherHours(name), risk: guards.openingHours ? 'cases' : 'slower' })
     return changes

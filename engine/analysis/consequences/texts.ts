@@ -32,6 +32,7 @@ export const consequenceTexts = {
     otherReading: (name: string) => `The source “${name}” is requested or read differently.`,
     older: (name: string) => `The max age of “${name}” is raised or removed.`,
     wider: (name: string) => `The range of “${name}” is widened or removed.`,
+    outranked: () => 'Sources that agree will outrank a range that always holds today.',
     otherHours: (name: string) => `The opening hours of “${name}” change.`,
   },
   brickRemoved: (brick: string) => `${brick} is removed.`,

@@ -43,7 +43,10 @@ function guardsItself(step: BundleStep, name: string): boolean {
   if (entries.length === 0) return step.config.url === undefined
   return entries
     .filter(({ request }) => sourceNames(request.url).includes(name))
-    .every(({ guards: { maxAgeMs, range } }) => maxAgeMs !== undefined || Boolean(range?.min || range?.max))
+    .every(
+      ({ guards: { maxAgeMs, range, proposedRange } }) =>
+        maxAgeMs !== undefined || [range, proposedRange].some((one) => one?.min || one?.max),
+    )
 }
 
 /** Besides a guard brick, the limits of a List count, and so does a script that checks a limit. */

@@ -10,6 +10,7 @@ import { runChecklist } from '../deploying/checklist'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
 import { findOpenItem, manageOpenItems, readItemChoice } from '../deploying/open-items'
 import { readOwner } from '../deploying/options'
+import { printOutdated } from '../deploying/print-outdated'
 import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { connect, REMOTE_OPTIONS } from '../remote'
@@ -206,5 +207,6 @@ async function list(client: Client, query: NonNullable<InputOf<'listDeployments'
       const what = lost.code === 'sources_apart' ? 'uses the median of sources that are far apart' : `has lost the source ${lost.name}`
       console.log(oneLine(`“${name}” ${what} (${lost.code}).`))
     }
+  printOutdated(deployments)
   printRecoverability(deployments)
 }

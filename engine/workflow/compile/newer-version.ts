@@ -17,11 +17,20 @@ export function checkVersion(
   const advice = changesReaders
     ? ' Upgrade any CSV, XML or JSON select brick with it, because they then leave out or refuse more totals.'
     : ''
-  return [{ severity: 'warning', code: 'newer_version', node: node.id, message: message + advice, fix: upgradeFix(node, brick, newest) }]
+  const warning = { severity: 'warning', code: 'newer_version', node: node.id, message: message + advice } as const
+  const fix = upgradeFix(node, brick, newest)
+  const asked = brick.replaced?.ask?.(config, node.config)
+  if (!asked) return [{ ...warning, fix }]
+  // The plain upgrade comes first, so that a program which takes the first fix loosens nothing.
+  const choices = [
+    { ...fix, title: asked.keep },
+    { ...fix, title: asked.loosen, config: graphNodeSchema.shape.config.parse(asked.settings) },
+  ]
+  return [{ ...warning, message: `${warning.message} ${asked.question}`, choices }]
 }
 
 /** Returns the fix that upgrades a brick to its newest version, and migrates its settings. */
-export function upgradeFix(node: GraphNode, brick: Brick, newest: Brick): Fix {
+export function upgradeFix(node: GraphNode, brick: Brick, newest: Brick): Extract<Fix, { kind: 'upgrade-node' }> {
   const title = `Upgrade ${newest.title} to version ${newest.version}`
   const config = graphNodeSchema.shape.config.parse(brick.replaced?.upgrade?.(node.config) ?? node.config)
   return { kind: 'upgrade-node', title, node: node.id, version: newest.version, config }

@@ -11,7 +11,7 @@ import { deployTexts } from '../texts'
 import { consequenceTexts as texts } from './texts'
 
 /** The quote’s warnings that another part of the list words better, because it knows their cause. */
-const REWORDED_CODES = ['approvers_unconfirmed', 'feed_left', 'few_operators', ...STATE_CODES]
+const REWORDED_CODES = ['approvers_unconfirmed', 'feed_left', 'few_operators', 'range_loosened', ...STATE_CODES]
 /** The quote’s warnings about a missing safeguard, which the go-live checklist shows instead. */
 const CHECKLIST_CODES = ['approvers_simulated', 'approvers_shared_secret']
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { contentOf } from '@/engine/analysis/consequences'
 import { type ChainTerms, type DeploymentTerms, findBrick } from '@/engine/core'
 import { draftText } from '@/engine/importers'
+import { feedOf, oracle } from '@/engine/workflow/compile/feed-names/feeds.fixture'
 import { catalogue } from '../../catalogue'
 import { type ChainFacts, termsWarnings, type Version } from './terms-warnings'
 
@@ -164,4 +165,10 @@ test('approvers get a warning for simulated workers, and for a webhook with a sh
   expect(codesOf({ committee: operators })).toEqual([])
   expect(codesOf({ committee: operators, source })).toEqual(['approvers_shared_secret'])
   expect(codesOf({ source }, null)).toEqual([])
+})
+
+test('a feed whose name contradicts its value needs a confirmation, except on the local chain', () => {
+  const content = contentOf(feedOf('TKN / USD', { a: oracle('TKN/ETH') }, 'a.price'))
+  expect(codesOf({ ...versionOn(BASE), content })).toEqual(['feed_name_differs!'])
+  expect(codesOf({ ...versionOn(LOCAL), content })).toEqual([])
 })

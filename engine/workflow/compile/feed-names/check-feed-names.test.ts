@@ -59,6 +59,13 @@ test('Convert goes before the agreement, and gives the named pair', () => {
   expect(contentOf({ ...graph, wires: [...graph.wires, rate] }).types['agree.value']).toBe('price(TKN/USD)')
 })
 
+test('only the row of a table that contradicts the name is reported', () => {
+  const graph = read('public/templates/price-feeds-demo.json')
+  graph.meta.definitions[0].nodes.find(({ id }) => id === 'feed').config.description = 'Price in USD'
+  graph.nodes[1].config.$rows = [{ pair: 'BTC/USD' }, { pair: 'SOL/ETH' }]
+  expect(warningsOf(graph)).toMatchObject([{ node: 'feeds', message: expect.stringContaining('a price of SOL in ETH') }])
+})
+
 test('no template has the warning', () => {
   const files = readdirSync('public/templates').filter((name) => name.endsWith('.json'))
   expect(files.flatMap((name) => warningsOf(read(`public/templates/${name}`)))).toEqual([])

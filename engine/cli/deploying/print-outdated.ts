@@ -1,0 +1,18 @@
+import { oneLine } from '../terminal/safe-console'
+import type { Deployment } from './find-deployment'
+
+/** Warns on standard error about deployments’ old brick versions, and about ranges that overrule their sources. */
+export function printOutdated(deployments: readonly Pick<Deployment, 'name' | 'outdatedBricks' | 'overrulingRanges'>[]): void {
+  const lines = deployments.flatMap(({ name, outdatedBricks = [], overrulingRanges = [] }) => [
+    ...outdatedBricks.map(
+      ({ title, version, newestVersion, message }) =>
+        `“${name}” runs version ${version} of ${title}, whose newest is ${newestVersion}. ${message}`,
+    ),
+    ...overrulingRanges.map(
+      ({ title, node, message }) => `In “${name}”, the range of ${title} (${node}) holds even if all sources agree. ${message}`,
+    ),
+  ])
+  for (const line of new Set(lines)) console.error(oneLine(`Warning: ${line}`))
+  if (lines.length > 0)
+    console.error('Upgrade on the deployment’s page, or edit the workflow file and run “phat deploy”. Feeds keep their addresses.')
+}
