@@ -34,9 +34,15 @@ export function renameSetting(graph: Graph, id: string, dotted: string, to: stri
 function changeConfig(graph: Graph, id: string, change: (config: Json) => Json | undefined): Edit {
   const nodes = graph.nodes.map((node) => {
     const config = node.id === id ? change(node.config) : undefined
-    return typeof config === 'object' && config !== null && !Array.isArray(config) ? { ...node, config } : node
+    return typeof config === 'object' && config !== null && !Array.isArray(config) ? { ...node, config: withOwnRange(node, config) } : node
   })
   return { graph: syncUpkeepTarget(graph, { ...graph, nodes }) }
+}
+
+/** A proposed range of a Jump limit becomes the user’s own once it is edited, so that adding a source no longer removes it. */
+function withOwnRange({ brick, config: before }: GraphNode, config: GraphNode['config']): GraphNode['config'] {
+  const { proposed: _, ...own } = config
+  return brick === 'jump-limit' && (config.expectedMin !== before.expectedMin || config.expectedMax !== before.expectedMax) ? own : config
 }
 
 /** Changes a node to another version of its brick, with the settings for that version. Literal input values are kept. */

@@ -23,7 +23,7 @@ const isLiveNumber = ({ source, isFinal }: ConfirmedAnswer): boolean => givesNum
 /** Returns the bricks that an answer may add, whose definitions must have loaded. */
 export const bricksFor = (answer: ConfirmedAnswer): string[] =>
   isLiveNumber(answer)
-    ? ['sources', 'median']
+    ? ['sources', 'median', 'jump-limit']
     : ['http-fetch', READERS[answer.source.format].brick, 'list', 'max-age', 'bound', 'identical', 'when-present', 'once']
 
 /** Adds a source. The first one also gets its agreement, and a later one joins the Sources brick. */

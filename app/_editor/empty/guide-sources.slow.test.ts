@@ -246,8 +246,8 @@ it('names the guards that it added, and a source without a time', () => {
   guide.confirm('a.example/v', { price: 3000, time })
   guide.confirm('b.example/v', { price: 3000 })
   expect(sourcesIn(sourcesOf(guide.graph()).config).map((source) => source && describeGuards(source))).toEqual([
-    'Added a max age of 1\u00a0h and a range of 600 to 15000.',
-    'Added a range of 600 to 15000. This source has no time, so a stale value is not noticed.',
+    'Added a max age of 1\u00a0h and a proposed range of 600 to 15000.',
+    'Added a proposed range of 600 to 15000. This source has no time, so a stale value is not noticed.',
   ])
 })
 

@@ -1,7 +1,7 @@
 import { bricks } from '@/bricks'
 import { catalogue, NOW_MS } from '@/engine/analysis/stress/stress.fixture'
 import { compile, emptyGraph, type GraphNode, newestBrick } from '@/engine/core'
-import { proposeSource, type SourceChoices } from '@/engine/workflow/source'
+import { asProposed, proposeSource, type SourceChoices } from '@/engine/workflow/source'
 import { addAfter } from '../edit/add-after'
 import { addSource, type ConfirmedAnswer } from './add-source'
 import { answerGuide, guideAnswers, guideStep } from './guide'
@@ -12,7 +12,12 @@ export function confirmedAnswer(url: string, body: unknown, choices: SourceChoic
   const sample = typeof body === 'string' ? body : JSON.stringify(body)
   const { response, confirmed, guards, fault, questions, isFinal } = proposeSource(sample, choices, { nowMs: NOW_MS })
   if (!response || !confirmed || fault || questions[0]) throw new Error(fault?.message ?? questions[0]?.text)
-  return { source: { request: { url: `https://${url}` }, format: response.format, confirmed, guards }, sample, isFinal, name: 'Gold' }
+  return {
+    source: { request: { url: `https://${url}` }, format: response.format, confirmed, guards: asProposed(guards) },
+    sample,
+    isFinal,
+    name: 'Gold',
+  }
 }
 
 /** Follows the guide as a user does: by the titles of its answers, and by typing settings. */

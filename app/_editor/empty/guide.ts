@@ -16,6 +16,7 @@ import {
   typeOf,
 } from '@/engine/core'
 import { addAfter, type GraphContext, testedWireOf } from '../edit/add-after'
+import { setConfig } from '../edit/config'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { placeBeside } from '../edit/layout/place-next'
 import { addNode, connect, type Edit, spliceNode } from '../edit/nodes'
@@ -51,6 +52,8 @@ const readContract = z.object({ chain: z.string(), contract: z.string().regex(/^
 
 const brickOf = (node: GraphNode, catalogue: Catalogue) => findBrick(catalogue, node.brick, node.version)
 const has = (graph: Graph, id: string): boolean => expandGraph(graph).graph.nodes.some(({ brick }) => brick === id)
+const hasMaxJump = (graph: Graph): boolean =>
+  expandGraph(graph).graph.nodes.some(({ brick, config }) => brick === 'jump-limit' && config.percent !== '')
 const graphContextOf = (graph: Graph, catalogue: Catalogue): GraphContext => ({ graph, catalogue, views: compile(graph, catalogue).nodes })
 
 /** The next question, judged by what the graph already has; undefined when all are answered. */
@@ -82,8 +85,7 @@ export function guideAnswers(step: GuideStep, graphContext: GraphContext, bricks
   const choices = guideChoices(step, bricks, catalogue, value)
   if (step !== 'look' && step !== 'onlyIf') return choices
   const isConditional =
-    step === 'onlyIf' &&
-    (has(graph, 'when-present') || has(graph, 'jump-limit') || settingOfSources(graph, 'confirmed', 'when').some(Boolean))
+    step === 'onlyIf' && (has(graph, 'when-present') || hasMaxJump(graph) || settingOfSources(graph, 'confirmed', 'when').some(Boolean))
   const [title, note] = guideCardTexts.skips[isConditional ? 'otherwise' : step]
   const skip: GuideChoice = { id: 'skip', title, note, icon: 'blocks', bricks: [] }
   if (value.source !== 'other' && value.kind !== 'bool') return [skip, ...choices]
@@ -121,6 +123,9 @@ export function answerGuide(graph: Graph, catalogue: Catalogue, { bricks }: Guid
 
 function extend(graphContext: GraphContext, brick: Brick, config: GraphNode['config']): Edit {
   const { graph, catalogue } = graphContext
+  // The Jump limit that holds a range also takes the max jump, because two in a row would need two releases.
+  const hold = brick.flow?.hold && graph.nodes.find((node) => node.brick === brick.id && !node.disabled)
+  if (hold) return { ...setConfig(graph, hold.id, ['percent'], undefined), selection: [hold.id] }
   const end = lastBrickOf(graph, catalogue)
   if (end === undefined) return addNode(graph, brick, { x: 0, y: 0 }, config)
   const parts = hasKind(brick, 'settle', 'effect') ? findResultParts(graph) : []
@@ -196,8 +201,8 @@ function nextValueOf(graphContext: GraphContext): NextValue {
   const type = from && views[from.node]?.outputs[from.port]
   const source = sourceOf(graphContext)
   const lowerLimits = [
-    ...graph.nodes.flatMap(({ brick, config }) => (brick === 'bound' ? [config.min] : [])),
-    ...settingOfSources(graph, 'guards', 'range', 'min').filter((min) => min !== undefined),
+    ...graph.nodes.flatMap(({ brick, config }) => (brick === 'bound' ? [config.min] : brick === 'jump-limit' ? [config.expectedMin] : [])),
+    ...['range', 'proposedRange'].flatMap((range) => settingOfSources(graph, 'guards', range, 'min')).filter((min) => min !== undefined),
   ]
   return {
     kind: type === undefined ? undefined : withoutOption(typeOf(type))?.kind,
@@ -205,7 +210,7 @@ function nextValueOf(graphContext: GraphContext): NextValue {
     fields: Object.keys(views[source?.id ?? '']?.outputs ?? {}).filter((port) => valuesOf(graphContext, source).includes(port)),
     source: EVENT_SOURCES.get(source?.brick) ?? (valueTriggerOf(graph, catalogue) ? 'trigger' : 'other'),
     canWait: settingOfSources(graph, 'confirmed', 'when').includes(undefined),
-    canJump: !has(graph, 'jump-limit') && lowerLimits.every((min) => Number(min) > 0),
+    canJump: !hasMaxJump(graph) && lowerLimits.every((min) => Number(min) > 0),
     name: findSources(graph) || graph.nodes.some(({ config }) => config.confirmed) ? valueNameOf(graph) : '',
     parts: findResultParts(graph),
   }

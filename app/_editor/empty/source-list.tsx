@@ -5,7 +5,8 @@ import { Button } from '@/app/_ui/controls/button'
 import { Select } from '@/app/_ui/controls/select'
 import { describeSelection } from '@/bricks/kit/confirmed/describe'
 import type { GraphNode } from '@/engine/core'
-import { MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
+import { confirmedSettings, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
+import { heldRangeOf } from '@/engine/workflow/source/entries/proposed-hold'
 import { setNamed } from '../edit/config'
 import { useEditor, useEditorStore } from '../state/context'
 import { guideSourceTexts as texts } from '../texts/guide-sources'
@@ -16,7 +17,8 @@ export function SourceList({ node, onAdd }: { node: GraphNode; onAdd: () => void
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const warnings = useMemo(() => warnAboutSources(graph, node), [graph, node])
-  const sources = sourcesIn(node.config)
+  const sources = sourcesIn(confirmedSettings(graph, node))
+  const isHeld = heldRangeOf(graph, node.id) !== undefined
   return (
     <div className="flex flex-col gap-1.5 border-line border-b pb-2.5 text-xs">
       <ul aria-label={texts.label} className="flex flex-col gap-0.5 text-ink-2">
@@ -33,7 +35,7 @@ export function SourceList({ node, onAdd }: { node: GraphNode; onAdd: () => void
           {warning}
         </p>
       ))}
-      {sources.length === 2 && <p className="text-ink-2">{texts.twoSources}</p>}
+      {(isHeld || sources.length === 2) && <p className="text-ink-2">{isHeld ? texts.oneProvider : texts.twoSources}</p>}
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5 empty:hidden">
         {sources.length < MAX_SOURCES && (
           <Button size="sm" icon={<Plus size={14} aria-hidden="true" />} onClick={onAdd}>

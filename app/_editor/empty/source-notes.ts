@@ -2,23 +2,24 @@ import { formatDecimal } from '@/app/_ui/format'
 import { formatDuration } from '@/bricks/kit'
 import { describeTexts } from '@/bricks/kit/confirmed/describe'
 import type { Graph, GraphNode } from '@/engine/core'
-import { type ConfirmedSource, defaultMinSources, givesNumber, sourcesIn } from '@/engine/workflow/source'
+import { type ConfirmedSource, defaultMinSources, givesNumber, rangeOf, sourcesIn } from '@/engine/workflow/source'
 import { describeDistance, peersOf } from '../source/list/peers'
 import { guideSourceTexts as texts } from '../texts/guide-sources'
 
 /** Says which guards a source has, and what it lacks. */
 export function describeGuards(source: ConfirmedSource): string {
   const { time, when } = source.confirmed
-  const { maxAgeMs, range } = source.guards
+  const { maxAgeMs, positive } = source.guards
+  const range = rangeOf(source.guards)
   const guards = [
     ...(maxAgeMs === undefined ? [] : [texts.maxAge(formatDuration(maxAgeMs))]),
-    ...(range ? [texts.range(range.min || '−∞', range.max || '∞')] : []),
+    ...(range ? [texts.range(range.min || '−∞', range.max || '∞', !source.guards.range)] : []),
   ]
   return [
     guards.length > 0 && texts.guards(guards),
     when && texts.onlyWhen(describeTexts(when)),
     maxAgeMs === undefined && (time ? texts.noMaxAge : texts.noTime),
-    !range && givesNumber(source) && texts.noRange,
+    !range && givesNumber(source) && (positive ? texts.positive : texts.noRange),
   ]
     .filter(Boolean)
     .join(' ')

@@ -1,7 +1,7 @@
 'use client'
 import { useMemo } from 'react'
 import type { GraphNode } from '@/engine/core'
-import { choicesOf, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
+import { choicesOf, confirmedSettings, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
 import { ConfirmSourceDialog } from '../source/confirm-source-dialog'
 import { peersOf } from '../source/list/peers'
 import { putSource } from '../source/list/put-source'
@@ -49,7 +49,9 @@ export function SourceStep({ purpose, example, onClose }: { purpose: SourcePurpo
 function ConditionStep({ node, onClose }: { node: GraphNode; onClose: () => void }) {
   const graph = useEditor((state) => state.history.present)
   const guide = useGuide()
-  const [first, next] = sourcesIn(node.config).flatMap((source, entry) => (source && !source.confirmed.when ? [{ ...source, entry }] : []))
+  const [first, next] = sourcesIn(confirmedSettings(graph, node)).flatMap((source, entry) =>
+    source && !source.confirmed.when ? [{ ...source, entry }] : [],
+  )
   if (!first) return null
   return (
     <ConfirmSourceDialog

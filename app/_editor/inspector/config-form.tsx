@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import type { Brick } from '@/bricks/kit'
-import type { Diagnostic, GraphNode } from '@/engine/core'
+import type { Diagnostic, Graph, GraphNode } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
@@ -102,13 +102,16 @@ function Fields({
   onChange: (path: readonly (string | number)[], value: Json | undefined) => void
 }) {
   const store = useEditorStore()
-  function changeSettings(settings: Readonly<Record<string, Json>>) {
-    const { history, commit } = store.getState()
+  function changeSettings(settings: Readonly<Record<string, Json>>, adapt?: (graph: Graph) => Graph) {
+    const { history, commit, endUndoStep } = store.getState()
     const graph = Object.entries(settings).reduce(
       (before, [name, value]) => setConfig(before, node.id, [name], value).graph,
       history.present,
     )
-    commit({ graph })
+    // Parameters follow a removed list item only if the other items are unchanged, so `adapt` is a commit of its own.
+    commit({ graph }, 'settings')
+    if (adapt) commit({ graph: adapt(store.getState().history.present) }, 'settings')
+    endUndoStep()
   }
   return (
     <div className="grid grid-cols-2 gap-x-3 gap-y-2">

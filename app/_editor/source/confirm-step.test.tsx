@@ -19,7 +19,7 @@ describe('the step that confirms a source', () => {
     const html = render(`{"data":{"price":"3412.570000000000000001","updated_at":"${new Date().toISOString()}"}}`)
     expect(marked(html, 'value')).toEqual(['price: 3412.570000000000000001'])
     expect(marked(html, 'time')).toHaveLength(1)
-    expect(html).toMatch(/An age guard refuses .* A range guard refuses/)
+    expect(html).toMatch(/An age guard refuses .* needs a second provider/)
     expect(isBlocked(html)).toBe(false)
   })
 

@@ -41,6 +41,7 @@ export function Summary({
       ...result.notes,
       ...(guards.maxAgeMs === undefined ? [] : [texts.ageGuard(formatDuration(guards.maxAgeMs))]),
       ...(guards.range ? [texts.rangeGuard(guards.range.min, guards.range.max)] : []),
+      ...(guards.proposedRange ? [texts.proposedRange(guards.proposedRange.min, guards.proposedRange.max)] : []),
     ]
   function answer(change: SourceChoices) {
     choose(change)

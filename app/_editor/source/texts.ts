@@ -102,6 +102,8 @@ export const sourceTexts = {
     at: (time: string) => `as of ${time}`,
     ageGuard: (age: string) => `An age guard refuses a value older than ${age}.`,
     rangeGuard: (min: string, max: string) => `A range guard refuses a value outside ${min || '−∞'} to ${max || '∞'}.`,
+    proposedRange: (min: string, max: string) =>
+      `A value outside ${min || '−∞'} to ${max || '∞'} needs a second provider, or your release if there is only one.`,
     assumed: 'The response does not show this, so the marked answer is assumed.',
     alreadyMet: 'The condition is already met, so the first run reads this value. To wait for a later state, type its text.',
     workerFailed: {
@@ -168,7 +170,7 @@ export const sourceTexts = {
     ageUnit: 'Max age, unit',
     units: { s: 'seconds', min: 'minutes', h: 'hours', d: 'days' },
     badAge: 'Enter a duration between 1 second and 3,650 days.',
-    range: 'Refuse a value outside a plausible range',
+    range: 'Stop a value outside a plausible range',
     min: 'Lowest',
     max: 'Highest',
     hours: {
@@ -180,6 +182,7 @@ export const sourceTexts = {
       help: 'In Pyth’s notation: time zone; Monday to Sunday; holidays, such as 1225/C,20271126/0930-1300.',
     },
     badRange: 'Enter two numbers with a decimal point, the lower one first.',
+    outsideProposed: 'The current value is outside this range. Check the field and its unit.',
     outside: 'The current value is outside this range, so a run would fail.',
   },
   format: {

@@ -55,12 +55,14 @@ export function useStep(
   const choosing = { choices, confirmed }
   const choose = (change: SourceChoices) => setChoices(mergeChoices(choices, change))
   const lacksCondition = asksCondition && Object.keys(choices.when ?? {}).length === 0
+  // Only Sources has opening hours and proposed ranges. With `present`, the value goes into a reader brick.
+  const isForSources = !present && !final && !proposal.isFinal && confirmed && givesNumber({ confirmed, combine })
+  const range = present?.range ? undefined : (kept?.proposedRange ?? proposal.guards.range ?? kept?.range)
   const proposedGuards = {
     maxAgeMs: present?.age ? undefined : (proposal.guards.maxAgeMs ?? (confirmed?.time && kept?.maxAgeMs)),
-    range: present?.range ? undefined : (proposal.guards.range ?? kept?.range),
+    ...(isForSources && !kept?.range && !peers?.hasFixedRanges ? { proposedRange: range } : { range }),
+    positive: kept?.positive,
   }
-  // Only Sources has opening hours. With `present`, the value goes into a reader brick.
-  const isForSources = !present && !final && !proposal.isFinal && confirmed && givesNumber({ confirmed, combine })
   const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value, isForSources ? hours : undefined)
 
   /** A range that was typed for one value does not apply to another. A source that is confirmed again keeps its range. */

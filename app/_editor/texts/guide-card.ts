@@ -33,7 +33,7 @@ export const guideCardTexts = {
       above: ['It is above a threshold', 'Condition, on every run'],
       crossed: ['It crossed a limit', 'Hysteresis, once per crossing'],
       field: ['Only when a field equals…', 'such as status “FINISHED”'],
-      steady: ['It did not jump', 'Jump limit holds it and alerts'],
+      steady: ['It did not jump', 'Jump limit, even in a real crash'],
       once: ['Only once', 'never again after one write'],
       fresh: ['It is new', 'Dedupe'],
       rare: ['Not too often', 'Rate limit'],

@@ -5,13 +5,17 @@ import { combineRows } from '../../../bricks/kit/sources/combine-rows'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
 import {
+  asProposed,
+  canProposeRange,
   choicesOfReader,
+  confirmedSettings,
   findReader,
   givesNumber,
   type NamedSource,
   type ReaderInGraph,
+  rangeOf,
   sourcesIn,
-  withSource,
+  storeSource,
 } from '../../workflow/source'
 import type { NamedValue } from '../../workflow/source/entries/far-values'
 import { withRoomFor } from '../../workflow/source/entries/size-limit'
@@ -38,7 +42,9 @@ interface EntryInGraph {
 export function chooseInWorkflow(graph: Graph, id: string | undefined, name: string | undefined): ReaderInGraph | EntryInGraph {
   const readers = graph.nodes.flatMap((node) => findReader(graph, node.id) ?? [])
   const lists = graph.nodes.filter(({ brick }) => brick === 'sources')
-  const entries = lists.flatMap((node) => sourcesIn(node.config).flatMap((entry, index) => (entry ? [{ node, index, entry }] : [])))
+  const entries = lists.flatMap((node) =>
+    sourcesIn(confirmedSettings(graph, node)).flatMap((entry, index) => (entry ? [{ node, index, entry }] : [])),
+  )
   const named = entries.filter(({ entry }) => entry.name === name)
   const candidates =
     name === undefined ? [...readers, ...entries] : named.length > 0 ? named : entries.filter(({ index }) => `${index + 1}` === name)
@@ -75,20 +81,21 @@ export async function confirmEntry(
   // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
   const { maxAgeMs, ...kept } = entry.guards
   const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes
-  const guards = guardsOf({ ...proposal, guards: { ...proposal.guards, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
+  const proposed = canProposeRange(node) && !kept.range ? asProposed(proposal.guards) : proposal.guards
+  const guards = guardsOf({ ...proposal, guards: { ...proposed, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
   const review = { name, proposal, combine, guards, departure: findDeparture(response, entry.confirmed, entry.format) }
   const confirmed = sourceOf(review, withRoomFor(response.text, request))
   if (!confirmed) return { reviews: [review] }
   if (!givesNumber(confirmed)) throw new UsageError('Sources compares numbers. Choose one with --value.')
-  const objection = guards.range && describeOutOfRange(guards.range, proposal.result?.value, `the source “${entry.name}”`)
+  const range = rangeOf(guards)
+  const objection = range && describeOutOfRange(range, proposal.result?.value, `the source “${entry.name}”`, !guards.range)
   if (objection) return { reviews: [review], objection }
 
   const others = responseFile === undefined ? sourcesIn(node.config).flatMap((other, at) => (other && at !== index ? [other] : [])) : []
   const values = await Promise.all(others.map((other) => currentValueOf(other, network)))
-  const config = withSource(node.config, { ...confirmed, name: entry.name }, index)
   return {
     reviews: [withSpreadDoubt(review, values, node.config)],
-    graph: syncParameters(graph, { ...graph, nodes: graph.nodes.map((each) => (each === node ? { ...node, config } : each)) }),
+    graph: syncParameters(graph, storeSource(graph, node, { ...confirmed, name: entry.name }, index)),
     notes: [
       ...(maxAgeMs !== undefined && !confirmed.confirmed.time ? ['The max age was removed, because the source has no time.'] : []),
       ...values.flatMap(({ name, value }) => (value instanceof Fault ? `${name} could not be read for a comparison (${value.code}).` : [])),

@@ -2,6 +2,7 @@ import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { newestBrick } from '../../workflow/compile/catalogue'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import {
+  asProposed,
   type ConfirmedSource,
   choicesOfReader,
   confirmReader,
@@ -57,7 +58,7 @@ export function guardsOf(
       `--max-age needs a time, which ${maskKeys(name, name)} lacks, and does not apply to a final result. Choose the time with --time.`,
     )
   if (isFinal && given.openingHours !== undefined) throw new UsageError('--opening-hours does not apply to a final result.')
-  return result ? { ...guards, ...given } : {}
+  return result ? { ...guards, ...('range' in given && { proposedRange: undefined }), ...given } : {}
 }
 
 /** Adds choices to those of a confirmation. A corrected layout keeps the others, whereas the paths of another format mean nothing. */
@@ -81,7 +82,8 @@ export async function confirmSources(
     if ('host' in response) return { reviews: single, redirect: response }
     const isLive = sources.length > 1 || source.guards.openingHours !== undefined
     const proposal = reviewSource(response, { ...(isLive && { final: false }), ...choices }, combine, source.guards)
-    const review = { name, proposal, combine, guards: guardsOf(proposal, source) }
+    const guards = guardsOf(proposal.isFinal ? proposal : { ...proposal, guards: asProposed(proposal.guards) }, source)
+    const review = { name, proposal, combine, guards }
     const own = sourceOf(review, withRoomFor(response.text, request))
     single.push(review)
     if (own) confirmed.push({ ...own, ...(entryName && { name: entryName }) })

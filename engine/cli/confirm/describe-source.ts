@@ -75,8 +75,13 @@ export const assumptionsOf = ({ optionalQuestions }: SourceProposal, guards: Gua
   )
 
 /** Says what each guard refuses, with the flag that changes it. */
-export const describeGuards = ({ maxAgeMs, range, openingHours }: Guards): string[] => [
+export const describeGuards = ({ maxAgeMs, range, proposedRange, openingHours }: Guards): string[] => [
   ...(maxAgeMs === undefined ? [] : [`A value older than ${formatDuration(maxAgeMs)} is refused (--max-age).`]),
   ...(range ? [`A value outside ${range.min}..${range.max} is refused (--range).`] : []),
+  ...(proposedRange
+    ? [
+        `A value outside ${proposedRange.min}..${proposedRange.max} needs a second provider, or your release if the feed has only one (--range sets a fixed limit).`,
+      ]
+    : []),
   ...(openingHours ? [`The source is closed outside ${openingHours} (--opening-hours).`] : []),
 ]

@@ -4,7 +4,7 @@ import { MAX_NAME_LENGTH } from '../../../bricks/kit/sources/limits'
 import { createSketch } from '../../importers/sketch'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
-import { type ConfirmedSource, drawSource, drawSources } from '../../workflow/source'
+import { type ConfirmedSource, drawSource, drawSources, placeProposedRange } from '../../workflow/source'
 
 /** `settings` are those of the Sources brick, besides its name and its list. */
 export interface FeedOptions {
@@ -32,5 +32,5 @@ export function drawFeed(
   }
   const read = drawSources(add, run, sources, { name: name ?? truncate(field, MAX_NAME_LENGTH), ...settings })
   add('feed-write', feed, { value: add('median', {}, { value: read.value }).port('value') })
-  return finish(title)
+  return placeProposedRange(finish(title), read.reader)
 }

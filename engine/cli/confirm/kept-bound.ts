@@ -20,11 +20,16 @@ export function findOutOfRange({ id, config }: GraphNode, range: Guards['range']
 }
 
 /** Says that a value is outside the range of `owner`, if it is. */
-export function describeOutOfRange({ min, max }: NonNullable<Guards['range']>, value: unknown, owner: string): string | undefined {
+export function describeOutOfRange(
+  { min, max }: NonNullable<Guards['range']>,
+  value: unknown,
+  owner: string,
+  isProposed = false,
+): string | undefined {
   if (typeof value !== 'string' || !isDecimal(value)) return undefined
   const compareTo = (limit: string) => (isDecimal(limit) ? compareDecimals(readDecimal(value), readDecimal(limit)) : 0)
   return compareTo(min) < 0 || compareTo(max) > 0
-    ? `The value ${value} is outside the range ${min}..${max} of ${owner}, so every run would refuse it. If the value is right, give a new range with --range MIN..MAX.`
+    ? `The value ${value} is outside the range ${min}..${max} of ${owner}${isProposed ? ', which was proposed for it' : ', so every run would refuse it'}. If the value is right, give a new range with --range MIN..MAX.`
     : undefined
 }
 

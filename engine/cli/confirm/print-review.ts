@@ -1,5 +1,6 @@
 import type { FaultData } from '../../../bricks/kit'
 import type { Combination, Guards, SourceProposal, SourceQuestion } from '../../workflow/source'
+import { withPlainRange } from '../../workflow/source/propose-guards'
 import { printTable } from '../terminal/print-table'
 import { quoteWord } from '../terminal/quote-word'
 import { oneLine } from '../terminal/safe-console'
@@ -58,7 +59,7 @@ export function reviewJson({ name, proposal, guards, departure }: Review) {
     value: result?.value,
     time: result?.time,
     rows: rows.map(({ label, role }) => ({ label, role })),
-    guards,
+    guards: withPlainRange(guards),
     doubts,
     notes: result?.notes,
     questions: questions.map(withArguments),

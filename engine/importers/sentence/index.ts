@@ -1,4 +1,5 @@
 import type { Catalogue } from '../../workflow/compile/catalogue'
+import { placeProposedRange } from '../../workflow/source/entries/proposed-range'
 import type { Answers, Draft, DraftedSource } from '../draft'
 import type { KnownSources } from '../draft-sources'
 import { createSketch } from '../sketch'
@@ -56,7 +57,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver, known, sources })
     notConverted.push(...reportUnusedTokens(impossible, interview, reading, sentence))
     if (notConverted.length > 0) sketch.note(`Ignored parts of the sentence: ${notConverted.map(({ what }) => what).join(', ')}`)
-    const graph = sketch.finish(name, { targets })
+    const graph = sources.flatMap(({ reader }) => reader ?? []).reduce(placeProposedRange, sketch.finish(name, { targets }))
     askAboutCompileError(graph, catalogue, interview.chips)
     return draft({ graph, questions: interview.later, notConverted })
   } catch (error) {

@@ -1,7 +1,7 @@
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
 import type { Combination } from '../../../bricks/kit/sources/combine-rows'
 import type { GraphNode, PortRef } from '../graph/graph'
-import type { Guards } from './propose-guards'
+import { type Guards, rangeOf } from './propose-guards'
 
 /** A source that a person has confirmed, with everything that its bricks need. */
 export interface ConfirmedSource {
@@ -47,6 +47,7 @@ export function drawSource(add: AddBrick, run: PortRef, source: ConfirmedSource)
     const config = { maxAgeMs: guards.maxAgeMs, ...(confirmed.time.format === 'period' && { format: 'period' }) }
     value = add('max-age', config, { value, time: reader.port('time') }).port('value')
   }
-  if (guards.range) value = add('bound', { ...guards.range }, { value }).port('value')
+  const range = rangeOf(guards)
+  if (range) value = add('bound', { ...range }, { value }).port('value')
   return { value, reader: reader.id }
 }

@@ -9,9 +9,23 @@ import type { Point } from './history/replay-history'
 export interface Guards {
   maxAgeMs?: number | undefined
   range?: { min: string; max: string } | undefined
+  /** A range that nobody has edited. Independent sources outrank it, and a single provider’s goes into a Jump limit. */
+  proposedRange?: Guards['range']
+  /** Refuses 0 and less. Only the Sources brick applies it. */
+  positive?: boolean | undefined
   /** In Pyth’s market schedule notation. Only the Sources brick applies it. */
   openingHours?: string | undefined
 }
+
+/** Returns a source’s range, whoever chose it. */
+export const rangeOf = ({ range, proposedRange }: Guards): Guards['range'] => range ?? proposedRange
+
+/** Marks the range of a proposal as untouched. */
+export const asProposed = ({ range, ...others }: Guards): Guards => ({ ...others, ...(range && { proposedRange: range }) })
+
+/** Returns guards for a place that knows only one kind of range, such as Sources 1. */
+export const withPlainRange = ({ proposedRange, positive: _, ...others }: Guards): Guards =>
+  proposedRange ? { ...others, range: others.range ?? proposedRange } : others
 
 const DAY_MS = 86_400_000
 /** These names and units cover what one season cannot show: frost, a dry day, or a negative price for power. */

@@ -10,8 +10,9 @@ import {
   unpackBrick,
   updateParameters,
 } from '@/engine/core'
-import { downstreamOf } from '@/engine/workflow/source'
+import { asProposed, choicesOf, downstreamOf, placeProposedRange, proposeSource, sourcesIn, withSource } from '@/engine/workflow/source'
 import { sampleOf, withSample } from '../../source/samples'
+import { same } from '../../versions/same'
 import { type Edit, removeNodes, samePort } from '../nodes'
 
 /** The room of one card, with the gap to the next. */
@@ -30,7 +31,7 @@ export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undef
   let id = 'sources'
   for (let count = 2; usedIds.has(id); count++) id = `sources-${count}`
   const least = (axis: 'x' | 'y') => Math.min(...removed.map(({ position }) => position[axis]))
-  const node = { id, brick: 'sources', version: 1, config: fix.config, position: { x: least('x'), y: least('y') } }
+  const node = { id, brick: 'sources', version: 2, config: markProposals(graph, fix), position: { x: least('x'), y: least('y') } }
 
   const wires = graph.wires.map((wire) => (wire.from.node === fix.node ? { ...wire, from: { node: id, port: 'value' } } : wire))
   const groups = graph.meta.groups?.map((group) => (group.nodes.includes(fix.node) ? { ...group, nodes: [...group.nodes, id] } : group))
@@ -41,12 +42,26 @@ export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undef
     meta: { ...graph.meta, ...(groups && { groups }) },
   }
   const replaced = moveParameters(removeNodes(added, new Set(fix.removes)).graph, fix, id)
-  const readers = fix.moves.filter(({ path }) => path[0] === 'confirmed')
   const sampled = sampleKeysOf(node).reduce((edited, key, at) => {
-    const sample = sampleOf(graph, readers[at]?.node ?? '')
+    const sample = sampleAt(graph, fix, at)
     return sample === undefined ? edited : withSample(edited, key, sample)
   }, replaced)
-  return { graph: closeGap(sampled, node), selection: [id] }
+  return { graph: placeProposedRange(closeGap(sampled, node), id), selection: [id] }
+}
+
+const sampleAt = (graph: Graph, { moves }: SourcesFix, entry: number) =>
+  sampleOf(graph, moves.filter(({ path }) => path[0] === 'confirmed')[entry]?.node ?? '')
+
+/** A Bound does not record who chose its range. It counts as proposed if its source’s sample gives the same one, and no parameter fills it. */
+function markProposals(graph: Graph, fix: SourcesFix): GraphNode['config'] {
+  const filled = (graph.meta.parameters ?? []).flatMap(({ settings }) => settings.flatMap((binding) => movedPaths(fix, binding)))
+  return sourcesIn(fix.config).reduce((config, source, at) => {
+    const sample = sampleAt(graph, fix, at)
+    if (!source?.guards.range || sample === undefined || filled.some((path) => path[1] === at && path[3] === 'range')) return config
+    const { format, confirmed, combine, guards } = source
+    const { range } = proposeSource(sample, { format, ...choicesOf(confirmed) }, { nowMs: Date.now(), combine }).guards
+    return same(range, guards.range) ? withSource(config, { ...source, guards: asProposed(guards) }, at) : config
+  }, fix.config)
 }
 
 /** Unpacks the custom bricks around some bricks, which keeps the ids of everything inside them. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { GraphNode } from '@/engine/core'
+import type { Graph, GraphNode } from '@/engine/core'
 import type { Json } from '../../edit/config'
 import type { FormField } from '../schema-fields'
 
@@ -22,8 +22,8 @@ export interface WidgetProps {
   onChange: (value: Json | undefined, path?: readonly (string | number)[]) => void
   /** Opens the step that confirms the brick’s source, or one in its list. It is absent outside the editor, and if the graph is read-only. */
   onConfirmSource?: ((listed?: { entry: number; refused?: true }) => void) | undefined
-  /** Sets several of the brick’s settings in one undo step. */
-  onChangeSettings?: ((settings: Readonly<Record<string, Json>>) => void) | undefined
+  /** Sets several of the brick’s settings in one undo step. `adapt` then fits the other bricks to them. */
+  onChangeSettings?: ((settings: Readonly<Record<string, Json>>, adapt?: (graph: Graph) => Graph) => void) | undefined
 }
 
 /** Returns a field’s label. */

@@ -2,6 +2,7 @@
 import { useMemo } from 'react'
 import { toast } from '@/app/_ui/overlays/toast'
 import { sampleKeyOf } from '@/engine/core'
+import { confirmedSettings } from '@/engine/workflow/source'
 import { useEditor, useEditorStore } from '../../state/context'
 import { choicesAfter } from '../confirm-in-graph'
 import { ConfirmSourceDialog } from '../confirm-source-dialog'
@@ -20,7 +21,7 @@ export function EntryOverlay({ node: id, entry, refused }: { node: string; entry
   const { run, recording } = useEditor((state) => state.dry)
   const node = graph.nodes.find((each) => each.id === id)
   const peers = useMemo(() => node && peersOf(graph, node, entry, run), [graph, node, entry, run])
-  const stored = useMemo(() => node && storedEntryOf(node, entry), [node, entry])
+  const stored = useMemo(() => node && storedEntryOf({ ...node, config: confirmedSettings(graph, node) }, entry), [graph, node, entry])
   const earlier = useMemo(() => {
     if (!stored?.confirmed) return undefined
     const source = { ...stored, confirmed: stored.confirmed }

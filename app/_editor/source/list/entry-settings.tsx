@@ -20,6 +20,7 @@ export type ListProps = WidgetProps & { Inner: ComponentType<WidgetProps> }
 const texts = sourceListTexts.guards
 const MAX_AGE: FormField = { name: 'maxAgeMs', widget: 'duration', schema: { title: texts.maxAgeMs } }
 const HOURS: FormField = { name: 'openingHours', widget: 'text', schema: { title: texts.openingHours, placeholder: texts.always } }
+const POSITIVE: FormField = { name: 'positive', widget: 'toggle', schema: { title: sourceListTexts.positive } }
 const LIMITS = (['min', 'max'] as const).map(
   (name): FormField => ({ name, widget: 'number', schema: { type: 'string', title: texts[name], placeholder: texts.noLimit } }),
 )
@@ -47,24 +48,34 @@ export function EntrySettings({
     ({ name }) => (name !== 'url' || !list.onConfirmSource) && (name in request || settingApplies({ settingConditions }, request, name)),
   )
   const isUsual = ({ name }: FormField) => USUAL_SETTINGS.includes(name)
-  function render(parent: readonly string[], field: FormField) {
+  function render(parent: readonly string[], field: FormField, change?: WidgetProps['onChange']) {
     const path = [...parent, field.name]
     const problem = problems.find((one) => one.severity === 'error' && `${one.path}.`.includes(`.${path.join('.')}.`))
     const isOptional = field.schema.default === undefined
     return (
-      <div key={path.join('.')} className={cx('min-w-0', (isWide(field) || field.widget === 'duration') && 'col-span-2')}>
+      <div key={field.name} className={cx('min-w-0', (isWide(field) || field.widget === 'duration') && 'col-span-2')}>
         <Inner
           field={field}
           node={{ ...node, config: request }}
           value={valueAt(entry, path)}
           error={problem?.message.replace(`“${path.join('.')}”: `, '')}
           onChange={(value, sub = []) =>
-            onChange(value === '' && isOptional && sub.length === 0 ? undefined : value, [at, ...path, ...sub])
+            change ? change(value) : onChange(value === '' && isOptional && sub.length === 0 ? undefined : value, [at, ...path, ...sub])
           }
         />
       </div>
     )
   }
+  const storedGuards = valueAt(entry, ['guards'])
+  const { proposedRange, ...guards } = isRecord(storedGuards) ? storedGuards : {}
+  const proposed = !guards.range && isRecord(proposedRange) ? proposedRange : undefined
+  const kind = proposed ? 'proposedRange' : 'range'
+  const hasRange = LIMITS.some(({ name }) => valueAt(entry, ['guards', kind, name]))
+  const fixRange =
+    (end: string) =>
+    (value: Json = '') =>
+      onChange({ ...guards, range: { ...proposed, [end]: value } }, [at, 'guards'])
+  const canBePositive = list.field.schema.items?.properties?.guards?.properties?.positive !== undefined
   const hasAge = valueAt(entry, ['confirmed', 'time']) !== undefined || valueAt(entry, ['guards', 'maxAgeMs']) !== undefined
   return (
     <div className="mt-2 grid grid-cols-2 gap-x-3 gap-y-1 border-line border-t pt-2">
@@ -72,7 +83,9 @@ export function EntrySettings({
         <ConfirmedSentences setting={valueAt(entry, ['confirmed'])} />
       </div>
       {hasAge && render(['guards'], MAX_AGE)}
-      {LIMITS.map((field) => render(['guards', 'range'], field))}
+      {LIMITS.map((field) => render(['guards', kind], field, proposed && fixRange(field.name)))}
+      {hasRange && <p className="col-span-2 mb-2 text-2xs text-ink-2">{sourceListTexts.ranges[kind]}</p>}
+      {canBePositive && (!hasRange || guards.positive !== undefined) && render(['guards'], POSITIVE)}
       {render(['guards'], HOURS)}
       {requestFields.filter(isUsual).map((field) => render(['request'], field))}
       <Button

@@ -7,7 +7,7 @@ import { combineRows } from '@/bricks/kit/sources/combine-rows'
 import { DEFAULT_MAX_SPREAD } from '@/bricks/kit/sources/limits'
 import { describeSpread, isWithinSpread, type Spread } from '@/bricks/kit/sources/majority'
 import { type Graph, type GraphNode, sampleKeyOf } from '@/engine/core'
-import { type ConfirmedSource, givesNumber, numbersIn, proposeSource, sourcesIn } from '@/engine/workflow/source'
+import { type ConfirmedSource, canProposeRange, givesNumber, numbersIn, proposeSource, sourcesIn } from '@/engine/workflow/source'
 import type { DryRun } from '../../state/dry-run'
 import { same } from '../../versions/same'
 import { sampleOf } from '../samples'
@@ -21,6 +21,8 @@ export interface Peers {
   unit: string | undefined
   /** The max age of the last of them, which suggests how often a further source publishes. */
   maxAgeMs?: number | undefined
+  /** Set if the brick’s version applies every range as a typed one. */
+  hasFixedRanges?: boolean
 }
 
 /** Values below this size may be temperatures or rates, for which a percentage is the wrong measure. */
@@ -54,7 +56,8 @@ const decimalOr = <T>(value: unknown, otherwise: T) => (typeof value === 'string
 const unitOf = ({ confirmed, combine }: Omit<ConfirmedSource, 'request'>) => (combine === 'count' ? undefined : confirmed.value.unit)
 
 /** Returns the sources of a brick except the one at `entry`, with their amounts in the last dry run or else when they were confirmed. */
-export function peersOf(graph: Graph, { id, config }: GraphNode, entry?: number, run?: DryRun): Peers {
+export function peersOf(graph: Graph, list: GraphNode, entry?: number, run?: DryRun): Peers {
+  const { id, config } = list
   const others = sourcesIn(config).flatMap((source, at) => (source && at !== entry ? [source] : []))
   const done = run?.state === 'done' && !run.sample ? run : undefined
   const ran = sourcesIn(done?.graph.nodes.find((node) => node.id === id)?.config ?? {})
@@ -66,7 +69,13 @@ export function peersOf(graph: Graph, { id, config }: GraphNode, entry?: number,
     return amount === undefined ? [] : [{ name: source.name, amount }]
   })
   const spread = { maxSpread: decimalOr(config.maxSpread, DEFAULT_MAX_SPREAD), maxSpreadAbs: decimalOr(config.maxSpreadAbs, '0') }
-  return { quotes, spread, unit: others.map(unitOf).find(Boolean), maxAgeMs: others.map(({ guards }) => guards.maxAgeMs).findLast(Boolean) }
+  return {
+    quotes,
+    spread,
+    unit: others.map(unitOf).find(Boolean),
+    maxAgeMs: others.map(({ guards }) => guards.maxAgeMs).findLast(Boolean),
+    hasFixedRanges: !canProposeRange(list),
+  }
 }
 
 /** Says why a source cannot join the others. */

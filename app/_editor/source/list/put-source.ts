@@ -1,6 +1,6 @@
 import { hostOf } from '@/bricks/kit'
 import { type Graph, sampleKeyOf, valueAt } from '@/engine/core'
-import { type ConfirmedSource, withSource } from '@/engine/workflow/source'
+import { type ConfirmedSource, storeSource } from '@/engine/workflow/source'
 import { listedIn } from '../refusals'
 import { withSample } from '../samples'
 import { rememberAmount } from './peers'
@@ -8,12 +8,10 @@ import { rememberAmount } from './peers'
 /** Adds a source and its sample to a Sources brick, or replaces the one at `entry`, whose name it keeps unless that names a former host. */
 export function putSource(graph: Graph, id: string, source: ConfirmedSource, sample: string, entry?: number): Graph {
   rememberAmount(source, sample)
-  const nodes = graph.nodes.map((node) => {
-    if (node.id !== id) return node
-    const name = listedIn(node).find((each) => each.entry === entry)?.name
-    const host = name && hostOf(String(valueAt(node.config, ['sources', entry ?? 0, 'request', 'url'])))
-    const isOutdated = name?.replace(/ \(\d+\)$/, '') === host && host !== hostOf(String(source.request.url))
-    return { ...node, config: withSource(node.config, { ...source, ...(name && !isOutdated && { name }) }, entry) }
-  })
-  return withSample({ ...graph, nodes }, sampleKeyOf(source), sample)
+  const node = graph.nodes.find((each) => each.id === id)
+  if (!node) return graph
+  const name = listedIn(node).find((each) => each.entry === entry)?.name
+  const host = name && hostOf(String(valueAt(node.config, ['sources', entry ?? 0, 'request', 'url'])))
+  const isOutdated = name?.replace(/ \(\d+\)$/, '') === host && host !== hostOf(String(source.request.url))
+  return withSample(storeSource(graph, node, { ...source, ...(name && !isOutdated && { name }) }, entry), sampleKeyOf(source), sample)
 }

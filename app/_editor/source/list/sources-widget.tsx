@@ -9,6 +9,7 @@ import { describeSelection } from '@/bricks/kit/confirmed/describe'
 import { confirmedSchema } from '@/bricks/kit/confirmed/schema'
 import { MAX_NAME_LENGTH, MAX_SOURCES } from '@/bricks/kit/sources/limits'
 import { type Json, valueAt } from '@/engine/core'
+import { placeProposedRange } from '@/engine/workflow/source/entries/proposed-range'
 import { useFormEnvironment } from '../../inspector/form-environment'
 import { Problems } from '../../inspector/problems'
 import { nameOf, textOf } from '../../inspector/widgets/widget'
@@ -26,7 +27,7 @@ export function SourcesWidget(props: ListProps) {
   const list = useRef<HTMLUListElement>(null)
   function remove(at: number) {
     const others = entries.toSpliced(at, 1)
-    if (onChangeSettings) onChangeSettings({ [field.name]: others })
+    if (onChangeSettings) onChangeSettings({ [field.name]: others }, (graph) => placeProposedRange(graph, props.node.id))
     else onChange(others)
     setOpened(undefined)
     list.current?.focus()

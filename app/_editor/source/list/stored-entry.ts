@@ -3,6 +3,7 @@ import { listedSourceSchema } from '@/bricks/kit/sources/schema'
 import { type GraphNode, valueAt } from '@/engine/core'
 
 const limit = z.coerce.string().default('')
+const range = z.object({ min: limit, max: limit }).optional().catch(undefined)
 const storedEntry = z.object({
   ...listedSourceSchema.shape,
   name: z.string().catch(''),
@@ -12,7 +13,9 @@ const storedEntry = z.object({
     .object({
       // The form refuses 0, so an unreadable age must be entered again.
       maxAgeMs: z.number().catch(0).optional(),
-      range: z.object({ min: limit, max: limit }).optional().catch(undefined),
+      range,
+      proposedRange: range,
+      positive: z.boolean().optional().catch(undefined),
       openingHours: z.coerce.string().optional(),
     })
     .catch({}),

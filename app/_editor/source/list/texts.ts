@@ -7,6 +7,11 @@ export const sourceListTexts = {
   remove: (name: string) => `Remove ${name}`,
   settings: 'Guards and request',
   guards: { maxAgeMs: 'Max age', min: 'Lowest', max: 'Highest', openingHours: 'Opening hours', noLimit: 'no limit', always: 'always open' },
+  positive: 'Refuse 0 and negative values',
+  ranges: {
+    proposedRange: 'Proposed range: independent sources that agree outrank it. If you edit it, it becomes a fixed range.',
+    range: 'Fixed range: it refuses every value outside it, even in a real crash.',
+  },
   notNumber: 'Sources compares numbers, so a text or a flag cannot join it. Choose a number in this response.',
   otherUnit: (unit: string, others: string) =>
     `This value is in ${unit}, but the other sources are in ${others}. Choose a value in ${others}, or correct the unit.`,

@@ -19,3 +19,10 @@ test('a range whose limits were both cleared does not prevent confirming again',
   const guards = { range: { min: '', max: '' } }
   expect(readGuardForm(guards, editsOf(guards), '1').rangeError).toBeUndefined()
 })
+
+test('a proposed range stays proposed until it is edited', () => {
+  const guards = { proposedRange: { min: '16', max: '400' } }
+  const range = { min: '20', max: '400' }
+  expect(readGuardForm(guards, editsOf(guards), '80').guards).toEqual(guards)
+  expect(readGuardForm(guards, { range }, '80').guards).toEqual({ range })
+})

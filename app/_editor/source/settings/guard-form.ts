@@ -2,7 +2,7 @@ import { bestUnit, DURATION_UNITS, type DurationUnit } from '@/app/_format/durat
 import { compareDecimals, Fault, readDecimal } from '@/bricks/kit'
 import { describeHours, warnOfUndatedHolidays } from '@/bricks/kit/hours/describe'
 import { tryOpeningHours } from '@/bricks/kit/hours/parse'
-import type { Guards } from '@/engine/workflow/source'
+import { type Guards, rangeOf } from '@/engine/workflow/source'
 import { msOf } from '../../inspector/widgets/numbers'
 import { sourceTexts } from '../texts'
 
@@ -45,7 +45,8 @@ const compare = (a: string, b: string): number => (a === '' || b === '' ? 0 : co
 export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknown, hours?: HoursForm) {
   const unit = bestUnit(proposed.maxAgeMs)
   const age = proposed.maxAgeMs === undefined ? undefined : (edits.age ?? { text: String(proposed.maxAgeMs / DURATION_UNITS[unit]), unit })
-  const range = proposed.range && (edits.range ?? proposed.range)
+  const { proposedRange, positive } = proposed
+  const range = rangeOf(proposed) && (edits.range ?? rangeOf(proposed))
   const { hasAge = true, hasRange = true } = edits
   const ms = age && hasAge ? msOf(age.text, age.unit) : undefined
   const maxAgeMs = typeof ms === 'number' && ms >= 1000 && ms <= MAX_AGE_MS ? ms : undefined
@@ -54,9 +55,11 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
   const valid = limits && ends.length > 0 && ends.every(isDecimal) && compare(limits.min, limits.max) <= 0 ? limits : undefined
   const isOutside =
     valid && typeof value === 'string' && isDecimal(value) && (compare(value, valid.min) < 0 || compare(value, valid.max) > 0)
+  const isUntouched = valid?.min === proposedRange?.min && valid?.max === proposedRange?.max
   const guards: Guards = {
     ...(maxAgeMs !== undefined && { maxAgeMs }),
-    ...(valid && { range: valid }),
+    ...(valid && (isUntouched ? { proposedRange: valid } : { range: valid })),
+    ...(positive && { positive }),
     ...(hours?.value !== undefined && { openingHours: hours.value }),
   }
   return {
@@ -68,16 +71,22 @@ export function readGuardForm(proposed: Guards, edits: GuardEdits, value: unknow
     guards,
     ageError: ms !== undefined && maxAgeMs === undefined ? texts.badAge : undefined,
     rangeError: limits && !valid ? texts.badRange : undefined,
-    rangeWarning: isOutside ? texts.outside : undefined,
+    rangeWarning: isOutside ? (isUntouched ? texts.outsideProposed : texts.outside) : undefined,
   }
 }
 
 export type GuardForm = ReturnType<typeof readGuardForm>
 
 /** Returns the edits that give the guards that a source already has. */
-export function editsOf({ maxAgeMs, range, openingHours }: Guards): GuardEdits {
+export function editsOf({ maxAgeMs, range, proposedRange, openingHours }: Guards): GuardEdits {
   const unit = bestUnit(maxAgeMs)
   const age = maxAgeMs !== undefined && { age: { text: String(maxAgeMs / DURATION_UNITS[unit]), unit } }
   const hours = openingHours ? { hasHours: true, hours: openingHours } : {}
-  return { hasAge: maxAgeMs !== undefined, ...age, hasRange: Boolean(range?.min || range?.max), ...(range && { range }), ...hours }
+  return {
+    hasAge: maxAgeMs !== undefined,
+    ...age,
+    hasRange: Boolean(range?.min || range?.max || proposedRange),
+    ...(range && { range }),
+    ...hours,
+  }
 }

@@ -3,6 +3,7 @@ import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { NumberInput } from '@/app/_ui/controls/number-input'
 import { Select } from '@/app/_ui/controls/select'
+import { sourceListTexts } from '../list/texts'
 import { sourceTexts } from '../texts'
 import type { GuardEdits, GuardForm } from './guard-form'
 import { GuardHours } from './guard-hours'
@@ -38,6 +39,11 @@ export function GuardSettings({ form, onEdit }: { form: GuardForm; onEdit: (edit
               />
             </Field>
           ))}
+          {!rangeError && (
+            <p className="col-span-2 mt-1 text-2xs text-ink-2">
+              {sourceListTexts.ranges[form.guards.proposedRange ? 'proposedRange' : 'range']}
+            </p>
+          )}
           <p aria-live="polite" className={`col-span-2 mt-1 text-2xs empty:mt-0 ${rangeError ? 'text-bad' : 'text-warn'}`}>
             {rangeError ?? rangeWarning}
           </p>

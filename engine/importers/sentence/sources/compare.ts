@@ -1,6 +1,6 @@
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
 import { describeFarValue } from '../../../workflow/source/entries/far-values'
-import type { Guards } from '../../../workflow/source/propose-guards'
+import { type Guards, rangeOf } from '../../../workflow/source/propose-guards'
 import { type Interview, oneOf } from '../ask/interview'
 import { refuseSource } from './path'
 import type { PlannedSource } from './plan'
@@ -31,5 +31,7 @@ export function compareSources(
 }
 
 /** Whether two sources have ranges that do not overlap. */
-export const areFarApart = ({ range: a }: Guards, { range: b }: Guards): boolean =>
-  Number(a?.max) < Number(b?.min) || Number(b?.max) < Number(a?.min)
+export function areFarApart(one: Guards, other: Guards): boolean {
+  const [a, b] = [rangeOf(one), rangeOf(other)]
+  return Number(a?.max) < Number(b?.min) || Number(b?.max) < Number(a?.min)
+}

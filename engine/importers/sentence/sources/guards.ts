@@ -1,6 +1,6 @@
 import { compareDecimals, formatDuration, isDecimal, readDecimal } from '../../../../bricks/kit'
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
-import { type Guards, proposeRange } from '../../../workflow/source/propose-guards'
+import { asProposed, type Guards, proposeRange, rangeOf } from '../../../workflow/source/propose-guards'
 import type { Chip } from '../../draft'
 import type { Topic } from '../ask/interview'
 import { readDuration } from '../ask/typed'
@@ -29,7 +29,7 @@ const maxAgeTopic = ({ id, name }: PlannedSource): Topic<Pick<Guards, 'maxAgeMs'
 const rangeTopic = ({ id, name }: PlannedSource, proposed: Guards['range']): Topic<Pick<Guards, 'range'>> => ({
   id: id('range'),
   about: 'guard',
-  text: `Which values of ${name} are plausible? Any other is refused, even if it meets the condition.`,
+  text: `Which values of ${name} are plausible? A range that you type refuses any other, even in a real crash.`,
   offers: [rangeText(proposed), OFF],
   example: '500 to 20000',
   read(text) {
@@ -49,17 +49,19 @@ export function settleGuards(
 ): Guards {
   const { interview } = drafting
   const range = rangeText(fitRange(drafting, { confirmed, guards }, condition))
-  interview.propose(planned.id('range'), range, range === rangeText(guards.range) ? by : 'assumed')
+  interview.propose(planned.id('range'), range, range === rangeText(rangeOf(guards)) ? by : 'assumed')
   interview.propose(planned.id('maxAge'), guards.maxAgeMs ? `${guards.maxAgeMs} ms` : OFF, by)
   if (!confirmed.time && !isFinal) {
     const text = 'Without a time, a run cannot tell whether the value is current.'
     interview.chips.push({ id: planned.id('maxAge'), about: 'guard', text, choices: [], label: 'no time, so no age guard', by: 'text' })
   }
-  return {
+  const settled: Guards = {
     openingHours: guards.openingHours,
     ...(confirmed.time && !isFinal && interview.settle(maxAgeTopic(planned))),
-    ...(confirmed.value.as === 'decimal' && interview.settle(rangeTopic(planned, guards.range))),
+    ...(confirmed.value.as === 'decimal' && interview.settle(rangeTopic(planned, rangeOf(guards)))),
   }
+  const isUntouched = !guards.range && [range, rangeText(guards.proposedRange)].includes(rangeText(settled.range))
+  return isUntouched ? asProposed(settled) : settled
 }
 
 /**
@@ -67,7 +69,7 @@ export function settleGuards(
  * For a write, the range also covers the thresholds.
  */
 function fitRange({ interview }: Drafting, { confirmed, guards }: Pick<ConfirmedSource, 'confirmed' | 'guards'>, condition: Condition) {
-  const { range } = guards
+  const range = rangeOf(guards)
   if (!range || !isDecimal(range.min) || !isDecimal(range.max)) return range
   if (interview.peek('destination') === 'notify' && numbersOf(condition).length > 0) return undefined
   const around = [condition.above, condition.below].flatMap((line) => (line === undefined ? [] : proposeRange(line, confirmed)))

@@ -6,6 +6,7 @@ import { proposeSource, type SourceProposal } from '../../../workflow/source/con
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
 import { withRoomFor } from '../../../workflow/source/entries/size-limit'
 import { fieldsBelow } from '../../../workflow/source/fields'
+import { asProposed } from '../../../workflow/source/propose-guards'
 import { looksLikeTime } from '../../../workflow/source/propose-time'
 import type { Topic } from '../ask/interview'
 import type { Drafting } from '../shapes/drafting'
@@ -74,7 +75,7 @@ export function proposeFromResponse(drafting: Drafting, planned: PlannedSource, 
   }
   if (doubtfulAggregate(drafting) && !isInName) interview.confirm('aggregate', aggregateTopic.text)
   const request = withRoomFor(body, { url: planned.url })
-  return { source: { request, format: response.format, confirmed, combine, guards }, value: result.value, doubts }
+  return { source: { request, format: response.format, confirmed, combine, guards: asProposed(guards) }, value: result.value, doubts }
 }
 
 /** Decides the state to wait for. A field that the sentence only names is looked up in the response. */

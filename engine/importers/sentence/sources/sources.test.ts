@@ -233,7 +233,7 @@ describe('a value that waits for a state', () => {
     const text = `Write $.price from ${A} once an hour when status is OPEN`
     const market = (status: string, price: string | null) => ({ [A]: JSON.stringify({ ...JSON.parse(TICKER), price, status }) })
     const drafted = draftWith(text, market('CLOSED', '3000.5'))
-    expect(bricksOf(drafted)).toBe('interval sources median feed-write')
+    expect(bricksOf(drafted)).toBe('interval sources median jump-limit feed-write')
     expect(entriesOf(drafted)[0]?.guards.maxAgeMs).toBeDefined()
     expect(bricksOf(draft(text))).toBe('interval sources median feed-write')
     expect(await outcomeOf(drafted, market('CLOSED', null))).toBe('skipped')

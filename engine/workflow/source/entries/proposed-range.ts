@@ -1,0 +1,70 @@
+import { isDecimal } from '../../../../bricks/kit'
+import { providerOf } from '../../../../bricks/kit/sources/provider'
+import type { Graph, GraphNode } from '../../graph/graph'
+import { valueAt, withValueAt } from '../../graph/settings-path'
+import type { ConfirmedSource } from '../draw-sources'
+import { type Guards, rangeOf, withPlainRange } from '../propose-guards'
+import { sourcesIn, withSource } from '../sources-settings'
+import { heldRangeOf, withHold, withoutHold } from './proposed-hold'
+
+type Settings = GraphNode['config']
+
+/** Whether a Sources brick tells a proposed range from a typed one. */
+export const canProposeRange = ({ version }: GraphNode): boolean => version > 1
+
+/** Returns the settings of a Sources brick as they were confirmed: a proposed range that went into a Jump limit is back in its entries. */
+export function confirmedSettings(graph: Graph, node: GraphNode): Settings {
+  const proposedRange = canProposeRange(node) && heldRangeOf(graph, node.id)
+  if (!proposedRange) return node.config
+  return mapGuards(node.config, (guards) =>
+    rangeOf(guards) ? guards : { ...guards, proposedRange, ...(Number(proposedRange.min) > 0 && { positive: undefined }) },
+  )
+}
+
+/** Adds a source to a Sources brick, or replaces the one at `index`, and puts the proposed ranges where they now belong. */
+export function storeSource(graph: Graph, node: GraphNode, source: ConfirmedSource & { name?: string }, index?: number): Graph {
+  const guards = canProposeRange(node) ? source.guards : withPlainRange(source.guards)
+  return place(graph, node, withSource(confirmedSettings(graph, node), { ...source, guards }, index))
+}
+
+/**
+ * Puts the proposed ranges of a Sources brick where they cannot freeze a feed. Independent providers outrank the ranges in their entries.
+ * Nothing can confirm a single provider’s move, so its range goes into a Jump limit, whose hold the owner can release.
+ */
+export function placeProposedRange(graph: Graph, id: string): Graph {
+  const node = graph.nodes.find((each) => each.id === id && each.brick === 'sources')
+  return node ? place(graph, node, confirmedSettings(graph, node)) : graph
+}
+
+function place(graph: Graph, node: GraphNode, settings: Settings): Graph {
+  const withSettings = (edited: Graph, config: Settings) => ({
+    ...edited,
+    nodes: edited.nodes.map((each) => (each.id === node.id ? { ...each, config } : each)),
+  })
+  if (!canProposeRange(node)) return withSettings(graph, settings)
+  const sources = sourcesIn(settings)
+  const providers = new Set(sources.map((_, at) => providerOf(String(valueAt(settings, ['sources', at, 'request', 'url'])))))
+  // An invalid entry cannot take the range back, so its hold stays.
+  if (providers.size === 1 && sources.includes(undefined) && heldRangeOf(graph, node.id))
+    return withSettings(graph, withoutProposals(settings))
+  const range = sources
+    .map((source) => source?.guards.proposedRange)
+    .find((each) => isDecimal(each?.min) && isDecimal(each?.max) && Number(each.min) < Number(each.max))
+  const held = providers.size === 1 && range && withHold(graph, node.id, range)
+  return held ? withSettings(held, withoutProposals(settings)) : withSettings(withoutHold(graph, node.id), settings)
+}
+
+/** The entries still refuse a price of 0, so that no release can let one through. */
+const withoutProposals = (settings: Settings): Settings =>
+  mapGuards(settings, ({ proposedRange, ...guards }) => (Number(proposedRange?.min) > 0 ? { ...guards, positive: true } : guards))
+
+function mapGuards(settings: Settings, change: (guards: Guards) => Guards): Settings {
+  if (!Array.isArray(settings.sources)) return settings
+  const parsed = sourcesIn(settings)
+  const sources = settings.sources.map((entry, at) => {
+    const guards = parsed[at]?.guards
+    // The round trip drops undefined fields, which a graph cannot hold.
+    return (guards && withValueAt(entry, ['guards'], JSON.parse(JSON.stringify(change(guards))))) ?? entry
+  })
+  return { ...settings, sources }
+}
