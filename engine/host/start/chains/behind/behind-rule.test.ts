@@ -138,6 +138,29 @@ test.each([
   expect(await read(tag)).toBe('node_behind')
 })
 
+test.each(['finalized', 'safe'] as const)(
+  'the %s block of a rollup with slow finality is refused while its head has stopped',
+  async (tag) => {
+    const { chain, read, idle, mine, findBehind } = openLaggingNodes('eip155:59144', { head: 20_000, lag: blocksIn(500) })
+    idle(120_000)
+    expect(await read(tag)).toBe(15_000)
+    idle(480_000)
+    expect([await read(tag), await read(tag, 'fetch')]).toEqual(['node_behind', 15_000])
+    expect(await findBehind(tag)).toMatchObject([{ reason: expect.stringContaining('its latest block 20000') }])
+    mine(blocksIn(11))
+    expect(await read(tag)).toBe(chain.head - chain.lag)
+  },
+)
+
+test.each([
+  ['a rollup that mines on demand', 'eip155:59144', true],
+  ['the local chain', 'eip155:31337', false],
+])('%s is read after three quiet hours', async (_name, id, isOnDemand) => {
+  const { read, idle } = openLaggingNodes(id, { lag: 500, isOnDemand })
+  idle(10_800_000)
+  expect(await read()).toBe(4_500)
+})
+
 // A crash cost geth three days of blocks in github.com/ethereum/go-ethereum/issues/25860.
 test('a node that is days behind is refused at first sight, and while it catches up', async () => {
   const { chain, views, mine, read } = openLaggingNodes(EVM, { head: 100_000 })

@@ -43,8 +43,8 @@ const judgeMissing = (tag: BlockTag, used: BlockMark | undefined): Verdict | und
 
 /**
  * Creates the rule for a node that answers normally, but with an old block. It is behind at a tag if its block is older than one that has
- * been used, or older than twice the usual delay plus two minutes. Each tag is judged alone, because finality can be stuck while the head
- * advances.
+ * been used, or older than twice the usual delay plus two minutes. Finality can be stuck while the head advances, so each tag has its
+ * own verdict. A head that has stopped counts against every tag, because slow finality would hide that for hours.
  */
 export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs, wallMs, othersOf }: RuleOptions<Node>) {
   const marks = openBlockMarks(dataDir)
@@ -116,6 +116,19 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
     return pauseMs === Number.POSITIVE_INFINITY || (block.number === head.number && wallMs() - head.timeMs < pauseMs)
   }
 
+  async function judgeAge(
+    node: Node,
+    tag: BlockTag,
+    block: BlockPosition,
+    head: BlockPosition | null | undefined,
+    maxAgeMs: number,
+  ): Promise<Verdict> {
+    if (wallMs() - block.timeMs <= maxAgeMs || (head && (await isIdle(node, block, head, maxAgeMs)))) return null
+    return `its ${tag} block ${block.number} is more than ${formatDuration(maxAgeMs - (maxAgeMs % 60_000))} old`
+  }
+  const judgeHead = (node: Node, head: BlockPosition) =>
+    judgeAge(node, 'latest', head, head, maxAgeMsOf(usualDelayOf(node.settings, 'latest', undefined).ms))
+
   async function isOutrun(node: Node, tag: BlockTag, block: BlockPosition): Promise<boolean> {
     if (wallMs() - block.timeMs < SUSPECT_AGE_MS) return false
     const others = await Promise.all(othersOf(node).map((other) => recentBlock(other, tag)))
@@ -144,9 +157,7 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
       const mark = advanceMark(markOf(node, tag), block, head ? head.timeMs - block.timeMs : ageMs, wallMs())
       if (mark) marks.set(settings.id, tag, mark)
     }
-    const maxAgeMs = maxAgeMsOf(usual.ms)
-    if (ageMs <= maxAgeMs || (head && (await isIdle(node, block, head, maxAgeMs)))) return null
-    return `${its} is more than ${formatDuration(maxAgeMs - (maxAgeMs % 60_000))} old`
+    return (await judgeAge(node, tag, block, head, maxAgeMsOf(usual.ms))) ?? (head ? judgeHead(node, head) : null)
   }
 
   async function probe(node: Node, tag: BlockTag, isUsed: boolean): Promise<Verdict | undefined> {
