@@ -117,7 +117,7 @@ export { lastOutcomeSchema, type RunEnd, runEndSchema } from './protocol/record/
 export { unwrittenFeedSchema } from './protocol/record/unwritten-feed'
 export { writeProgressSchema } from './protocol/record/write-progress'
 export { DEFAULT_STAKE_PHA, maxStakePha } from './protocol/schedule/stake'
-export { writeGapsOf } from './protocol/schedule/write-gap'
+export { closedGapsOf, writeGapsOf } from './protocol/schedule/write-gap'
 export { sealCiphertextsSchema } from './protocol/sealing/ciphertexts'
 export { decodeFeedWrites, type FeedReport, type FeedWrite, storedFeedWrites } from './protocol/settle/feed-writes'
 export { MIN_FEEDS_TO_GROUP } from './protocol/settle/gas'

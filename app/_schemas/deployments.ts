@@ -23,6 +23,10 @@ import { requestProtocolSchema, watchSchema, wokenBySchema } from './watches'
 
 export const deploymentParams = z.object({ id: hex32 })
 
+const closedGapSchema = z.int().nullable().optional().meta({
+  description: 'The longest time between two writes across a planned closure, such as a weekend. Null if the feed has none.',
+})
+
 const staleAtSchema = timeMs
   .optional()
   .meta({ description: 'From when the value is older than the feed’s heartbeat allows. Absent without either.' })
@@ -47,8 +51,9 @@ export const deploymentTargetSchema = z.object({
       decimals: z.int(),
       description: z.string(),
       now: feedStateSchema,
-      /** The longest gap between two writes to the feed while nothing fails; null if neither a schedule nor a heartbeat bounds the gap. */
+      /** The longest gap between two writes while the feed is open and nothing fails; null if no schedule or heartbeat bounds it. */
       writeGapMs: z.int().nullable(),
+      closedGapMs: closedGapSchema,
       staleAtMs: staleAtSchema,
       /** Second generation only: whether this is an existing feed that the deployment takes over. */
       isInherited: z.boolean().exactOptional(),
@@ -75,6 +80,7 @@ export const substrateTargetSchema = z.object({
       description: z.string(),
       now: substrateFeedStateSchema,
       writeGapMs: z.int().nullable(),
+      closedGapMs: closedGapSchema,
       staleAtMs: staleAtSchema,
     })
     .nullable(),

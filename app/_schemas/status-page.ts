@@ -92,7 +92,8 @@ const publicFeedSchema = z.object({
     .nullable()
     .meta({ description: 'Read from the chain. Null if the feed was never written, or the chain did not respond.' }),
   heartbeatMs: z.int().nullable().meta({ description: 'Null if the feed is written only on demand or under a condition.' }),
-  writeGapMs: z.int().nullable().meta({ description: 'The heartbeat plus the wait for the next scheduled run.' }),
+  writeGapMs: z.int().nullable().meta({ description: 'The longest time between two writes while the feed is open.' }),
+  closedGapMs: z.int().nullable().optional().meta({ description: 'The same across a planned closure. Null if the feed has none.' }),
   deviation: z.object({ percent: z.string(), rule: z.string() }).nullable(),
   staleAtMs: timeMs.nullable().meta({ description: 'From this time on the value is stale, whatever `state` is.' }),
   resumesAtMs: timeMs

@@ -36,6 +36,12 @@ describe('the snippets', () => {
     expect(soliditySnippet({ ...feed, writeGapMs: 86_400_000 })).toContain('MAX_AGE = 1584 minutes;')
     expect(complaints(soliditySnippet({ ...feed, writeGapMs: null }))).toEqual([])
   })
+  it('in Solidity say that they revert during a closure, and offer a limit that covers it', () => {
+    const snippet = soliditySnippet({ ...feed, closedGapMs: 172_800_000 })
+    expect(snippet).toMatch(/\n {2}uint256 constant MAX_AGE = 7 minutes;.+reverts during.+\/\/ uint256 constant MAX_AGE = 2881 minutes;/s)
+    expect(complaints(snippet)).toEqual([])
+    expect(soliditySnippet({ ...feed, closedGapMs: feed.writeGapMs })).toBe(soliditySnippet(feed))
+  })
   // What tsx makes of a .ts in a project that `npm init` has just made, which is none of modules.
   it('for viem run as TypeScript in a new project', async () => {
     const { code } = await transform(viemSnippet(feed, null), { loader: 'ts', format: 'cjs' })

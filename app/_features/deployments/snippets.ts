@@ -7,20 +7,30 @@ export interface SnippetFeed {
   decimals: number
   /** The feed’s on-chain description, such as `ETH / USD`. */
   description: string
-  /** The longest time between writes while nothing fails, or null if unknown. */
+  /** The longest time between writes while the feed is open and nothing fails, or null if unknown. */
   writeGapMs: number | null
+  /** The same across a planned closure, if the feed has any. */
+  closedGapMs?: number | null | undefined
 }
 
 const MINUTE_MS = 60_000
 
-/** Returns the snippet’s maximum age of an answer, and a comment on it. It allows for a slow write, but detects a feed that has stopped. */
-function maxAge({ writeGapMs }: SnippetFeed): { age: string; why: string } {
-  if (writeGapMs === null) return { age: '2 hours', why: 'This feed has no write schedule. Set the maximum age that you accept.' }
-  const inMinutes = (ms: number) => `${Math.ceil(ms / MINUTE_MS)} minutes`
-  return {
-    age: inMinutes(writeGapMs + Math.max(MINUTE_MS, writeGapMs / 10)),
-    why: `Written within ${inMinutes(writeGapMs)}, whether the value moves or not.`,
-  }
+const inMinutes = (ms: number) => `${Math.ceil(ms / MINUTE_MS)} minutes`
+
+/** Declares and explains the maximum age of an answer. It allows for a slow write, but detects a feed that has stopped. */
+function maxAgeLines({ writeGapMs, closedGapMs }: SnippetFeed): string[] {
+  const declare = (age: string) => `uint256 constant MAX_AGE = ${age};`
+  if (writeGapMs === null) return ['// This feed has no write schedule. Set the maximum age that you accept.', declare('2 hours')]
+  const allow = (gapMs: number) => declare(inMinutes(gapMs + Math.max(MINUTE_MS, writeGapMs / 10)))
+  if (!closedGapMs || closedGapMs <= writeGapMs)
+    return [`// Written within ${inMinutes(writeGapMs)}, whether the value moves or not.`, allow(writeGapMs)]
+  return [
+    `// While open, written within ${inMinutes(writeGapMs)}, whether the value moves or not.`,
+    allow(writeGapMs),
+    `// latest() reverts during a planned closure, which lasts up to ${inMinutes(closedGapMs)}.`,
+    '// This limit accepts the last value instead, but also hides an outage for that long:',
+    `// ${allow(closedGapMs)}`,
+  ]
 }
 
 /** Sanitises a description for use in a line comment of Solidity or JavaScript. */
@@ -40,8 +50,7 @@ interface AggregatorV3Interface {
 contract FeedReader {
   // ${comment(feed.description)}, ${feed.decimals} decimals
   AggregatorV3Interface constant FEED = AggregatorV3Interface(${getAddress(feed.address)});
-  // ${maxAge(feed).why}
-  uint256 constant MAX_AGE = ${maxAge(feed).age};
+  ${maxAgeLines(feed).join('\n  ')}
 
   function latest() external view returns (int256 answer) {
     uint256 updatedAt;

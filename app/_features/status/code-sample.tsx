@@ -10,9 +10,9 @@ import { statusTexts } from './texts'
 const texts = statusTexts.feed
 
 /** The samples that read a feed, by language or library. None names an RPC node of this installation. */
-function samplesOf({ chain, address, decimals, description, writeGapMs, substrate }: PublicFeed): Record<string, string> {
+function samplesOf({ chain, address, decimals, description, writeGapMs, closedGapMs, substrate }: PublicFeed): Record<string, string> {
   if (!substrate) {
-    const snippetFeed = { address, chainId: Number(chain.split(':')[1]), decimals, description, writeGapMs }
+    const snippetFeed = { address, chainId: Number(chain.split(':')[1]), decimals, description, writeGapMs, closedGapMs }
     return { Solidity: soliditySnippet(snippetFeed), viem: viemSnippet(snippetFeed, null) }
   }
   const { collection, pallet } = substrate

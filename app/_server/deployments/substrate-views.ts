@@ -6,6 +6,7 @@ import type { BundleContent, DeploymentTerms } from '@/engine/core'
 import { log } from '@/engine/host/telemetry'
 import {
   CONTROLLER_DELAY_BLOCKS,
+  closedGapsOf,
   feedAttributeKey,
   findDialect,
   NO_COLLECTION,
@@ -59,6 +60,7 @@ export function viewSubstrateTargets(
 ): Promise<SubstrateTarget[]> {
   const listed = listSubstrateTargets(content, terms)
   if (listed.length === 0) return Promise.resolve([])
+  const closedGapOf = closedGapsOf(content, catalogue, Date.now())
   const gapOf = writeGapsOf(content, catalogue, Date.now())
   const views = listed.map(async ({ node, slot, feed, call, chain: id }): Promise<SubstrateTarget> => {
     const chain = chains.get(id)
@@ -73,7 +75,7 @@ export function viewSubstrateTargets(
       now.state === 'live' ? now.updatedAtMs : undefined,
       live,
     )
-    return { ...target, feed: { ...feed, key, now, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } }
+    return { ...target, feed: { ...feed, key, now, writeGapMs, closedGapMs: closedGapOf(node), ...(staleAtMs !== null && { staleAtMs }) } }
   })
   return Promise.all(views)
 }

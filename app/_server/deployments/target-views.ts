@@ -1,6 +1,6 @@
 import type { DeploymentTarget } from '@/app/_schemas'
 import type { BundleContent, DeploymentTerms } from '@/engine/core'
-import { type Chain, forwarderAddress, resolveTargets, SAMPLE_CONSUMERS, writeGapsOf } from '@/engine/server'
+import { type Chain, closedGapsOf, forwarderAddress, resolveTargets, SAMPLE_CONSUMERS, writeGapsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { controlAgeMsOf } from '../queries/control-reads'
 import { type LiveDeployment, staleTimeOf } from '../queries/feed-schedule'
@@ -30,6 +30,7 @@ export async function viewTargets(
       .flat()
       .filter(({ feed }) => feed).length,
   )
+  const closedGapOf = closedGapsOf(content, catalogue, Date.now())
   const gapOf = writeGapsOf(content, catalogue, Date.now())
   const views = content.settlements.flatMap(({ node, slot, interface: method, feed, answer, account }) =>
     (resolved[node] ?? []).map(async (target, index): Promise<DeploymentTarget[]> => {
@@ -61,7 +62,10 @@ export async function viewTargets(
           ...(answer && { answers: answer.protocol }),
           ...(account && { safe: account.safe }),
           ...(chain.settings.local && target.receiver === SAMPLE_CONSUMERS.upkeep.toLowerCase() && { isSampleUpkeep: true }),
-          feed: feed && view ? { ...feed, ...view, writeGapMs, ...(staleAtMs !== null && { staleAtMs }) } : null,
+          feed:
+            feed && view
+              ? { ...feed, ...view, writeGapMs, closedGapMs: closedGapOf(node), ...(staleAtMs !== null && { staleAtMs }) }
+              : null,
         },
       ]
     }),

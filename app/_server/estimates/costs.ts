@@ -6,6 +6,7 @@ import {
   groupWorksOf,
   intermittentOutputsOf,
   type Metering,
+  quietIntervalsOf,
   repeatWork,
   type Surcharges,
   shareOfWork,
@@ -15,7 +16,6 @@ import {
   type Write,
   workOf,
   worksOf,
-  writeGapsOf,
   writeTrackersOf,
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -116,7 +116,7 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     sumWork([repeatWork(round(runs * repeated), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
   const month = (day: Work) =>
     repeatWork(MONTH_DAYS, sumWork([day, repeatWork(inputs.hasOperators ? 0 : Math.min(day.transactions, 1), signerSet)]))
-  const openGapOf = writeGapsOf(inputs.content, catalogue, Date.now())
+  const openGapOf = quietIntervalsOf(inputs.content, catalogue, Date.now())
   // A heartbeat guarantees no write while the sources are closed or waiting.
   const gapOf = (node: string) => (intermittentOutputsOf(inputs.content.plan.steps, catalogue).has(node) ? null : openGapOf(node))
   const [separateRates, groupRates] = [minWritesPerDayOf(separate, gapOf), minWritesPerDayOf(grouped, gapOf)]
@@ -200,7 +200,7 @@ function firstGroupWrite(feeds: readonly Target[], works: ReturnType<typeof grou
 }
 
 /** Returns the writes per day that the schedule or a heartbeat guarantees for each target that has such a minimum, in descending order. */
-function minWritesPerDayOf(targets: readonly Target[], gapOf: ReturnType<typeof writeGapsOf>): number[] {
+function minWritesPerDayOf(targets: readonly Target[], gapOf: ReturnType<typeof quietIntervalsOf>): number[] {
   const gaps = targets.flatMap(({ node }) => gapOf(node) ?? [])
   return gaps.map((gapMs) => DAY_MS / gapMs).sort((a, b) => b - a)
 }

@@ -1,7 +1,15 @@
 import type { Deployment } from '@/app/_schemas'
 import type { ChainFamily } from '@/bricks/kit/chains/chain-id'
 import type { BundleContent } from '@/engine/core'
-import { intermittentOutputsOf, postponeWhileIdle, type Trigger, triggerOf, writeSkipsOf } from '@/engine/server'
+import {
+  heartbeatDueMs,
+  intermittentOutputsOf,
+  landingTimesOf,
+  postponeWhileIdle,
+  type Trigger,
+  triggerOf,
+  writeSkipsOf,
+} from '@/engine/server'
 import { catalogue } from '../catalogue'
 
 /**
@@ -15,10 +23,17 @@ const GRACE_MS: Record<ChainFamily, number> = { evm: 60_000, substrate: 300_000 
 const BLOCK_TIME_LAG_MS = 15_000
 
 /** The analysis covers the whole bundle, so all of its feeds share one. */
-const schedules = new WeakMap<BundleContent, { trigger: Trigger | null; skips: ReadonlyMap<string, number> }>()
+const schedules = new WeakMap<
+  BundleContent,
+  { trigger: Trigger | null; skips: ReadonlyMap<string, number>; landings: ReadonlyMap<string, number> }
+>()
 
 function scheduleOf(content: BundleContent) {
-  const schedule = schedules.get(content) ?? { trigger: triggerOf(content, catalogue), skips: writeSkipsOf(content, catalogue) }
+  const schedule = schedules.get(content) ?? {
+    trigger: triggerOf(content, catalogue),
+    skips: writeSkipsOf(content, catalogue),
+    landings: landingTimesOf(content, catalogue),
+  }
   schedules.set(content, schedule)
   return schedule
 }
@@ -26,13 +41,15 @@ function scheduleOf(content: BundleContent) {
 /** Returns how long the step `node` may skip its write: its heartbeat, or 0 if every run writes. Null if it writes only under a condition. */
 export const skipMsOf = (content: BundleContent, node: string): number | null => scheduleOf(content).skips.get(node) ?? null
 
+/** Whether the step `node` writes before its heartbeat expires, rather than in the first run after that. */
+export const isUpperLimit = (content: BundleContent, node: string): boolean => scheduleOf(content).landings.has(node)
+
 /** A deployment at one time. */
 export type LiveDeployment = Partial<Pick<Deployment, 'id' | 'health'>> & { nowMs: number }
 
 /**
  * Returns from when a value that was written at `writtenMs` is stale. `resumesAtMs` is when the next write is due, if a break in the
- * schedule, such as a weekend, delays it beyond `writeGapMs`. That gap is measured on the upcoming due times, so it does not include a break
- * that has already begun. With `live`, sources that are closed or waiting are such a break too.
+ * schedule, such as a weekend, delays it beyond `writeGapMs`. With `live`, sources that are closed or waiting are such a break too.
  */
 export function staleTimeOf(
   content: BundleContent,
@@ -42,18 +59,18 @@ export function staleTimeOf(
 ): { staleAtMs: number | null; resumesAtMs: number | null } {
   if (writtenMs === undefined || writeGapMs === null) return { staleAtMs: null, resumesAtMs: null }
   const fromMs = writtenMs + BLOCK_TIME_LAG_MS
-  const dueMs = dueTimeOf(content, node, fromMs + (skipMsOf(content, node) ?? 0), live)
+  const dueMs = dueTimeOf(content, node, fromMs, live)
   const resumesAtMs = dueMs !== null && dueMs > fromMs + writeGapMs ? dueMs : null
   return { staleAtMs: (resumesAtMs ?? writtenMs + writeGapMs) + GRACE_MS[family], resumesAtMs }
 }
 
-function dueTimeOf(content: BundleContent, node: string, afterMs: number, live: LiveDeployment | undefined): number | null {
+function dueTimeOf(content: BundleContent, node: string, writtenMs: number, live: LiveDeployment | undefined): number | null {
   const current = live?.health?.availability?.find((write) => write.node === node)
   const availability = current && intermittentOutputsOf(content.plan.steps, catalogue).get(node)
-  if (!live || !current || !availability) return scheduleOf(content).trigger?.next(afterMs) ?? null
   // Which run is the first after an opening depends on the deployment’s own due times.
-  const trigger = triggerOf(content, catalogue, live.id)
+  const trigger = availability ? triggerOf(content, catalogue, live?.id) : scheduleOf(content).trigger
   const nextDue = (ms: number) => trigger?.next(ms) ?? null
-  const dueMs = nextDue(afterMs)
-  return dueMs === null ? null : postponeWhileIdle(dueMs, availability, { nextDue, lastIdleMs: current.lastIdleMs, nowMs: live.nowMs })
+  const dueMs = heartbeatDueMs(nextDue, writtenMs, writtenMs + (skipMsOf(content, node) ?? 0), isUpperLimit(content, node))
+  if (dueMs === null || !live || !current || !availability) return dueMs
+  return postponeWhileIdle(dueMs, availability, { nextDue, lastIdleMs: current.lastIdleMs, nowMs: live.nowMs })
 }

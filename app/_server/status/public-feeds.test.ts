@@ -58,11 +58,11 @@ test('a failing feed does not make the deployment’s other feeds fail', () => {
 
 test.each([
   ['healthy', 'on Saturday', '2027-01-15T23:55:04Z', '2027-01-16T12:00:00Z'],
-  ['healthy', 'on Saturday if its block is dated before its run', '2027-01-15T22:54:55Z', '2027-01-16T12:00:00Z'],
+  ['healthy', 'on Saturday if its block is dated before its run', '2027-01-15T23:54:55Z', '2027-01-16T12:00:00Z'],
   ['healthy', 'while Monday’s first write is on its way', '2027-01-15T23:55:04Z', '2027-01-18T00:00:59Z'],
   ['stale', 'once Monday’s first write is overdue', '2027-01-15T23:55:04Z', '2027-01-18T00:01:00Z'],
   ['stale', 'on Saturday if it missed a write on Friday', '2027-01-15T20:00:04Z', '2027-01-16T12:00:00Z'],
-  ['stale', 'on Tuesday after a heartbeat and an interval', '2027-01-12T10:00:04Z', '2027-01-12T11:06:04Z'],
+  ['stale', 'on Tuesday a minute after its heartbeat', '2027-01-12T10:00:04Z', '2027-01-12T11:01:04Z'],
 ])('a weekday feed is %s %s', (state, _, written, now) => {
   const weekdays = contentWith({ heartbeatMs: HOUR }, demo.wires, { brick: 'cron', version: 1, config: { expression: '*/5 * * * 1-5' } })
   const nowMs = Date.parse(now)
@@ -87,8 +87,10 @@ test('a Substrate feed is listed with its collection, and without the rest of it
 })
 
 test('the promise is what the workflow does', () => {
-  expect(updateGuaranteeOf(content, node, HOUR + 60_000)).toMatchObject({ heartbeatMs: HOUR, deviation: { percent: '0.5' } })
-  expect(updateGuaranteeOf(content, node, 25 * HOUR).heartbeatMs).toBe(24 * HOUR)
+  expect(updateGuaranteeOf(content, node, HOUR)).toMatchObject({ heartbeatMs: HOUR, deviation: { percent: '0.5' } })
+  expect(updateGuaranteeOf(content, node, 24 * HOUR).heartbeatMs).toBe(24 * HOUR)
+  const steps = content.plan.steps.map((step) => (step.brick === 'deviation' ? { ...step, version: 2 } : step))
+  expect(updateGuaranteeOf({ ...content, plan: { steps } }, node, 25 * HOUR).heartbeatMs).toBe(24 * HOUR)
   expect(updateGuaranteeOf(content, node, null).heartbeatMs).toBeNull()
   expect(updateGuaranteeOf(contentWith({ percent: '2', direction: 'up' }), node, HOUR).deviation?.rule).toContain('rose by 2')
   const ungated = demo.wires.filter(({ to }) => to.node !== node || to.port !== 'run')

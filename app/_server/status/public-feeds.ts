@@ -60,6 +60,7 @@ export function listFeeds(
       resumesAtMs,
       ...(sources && { availability: { state: sources.state, message: sources.message, opensAtMs: sources.opensAtMs } }),
       ...updateGuarantee,
+      closedGapMs: feed.closedGapMs ?? null,
     }
   }
   const onEvm = deployment.targets.flatMap((target): ListedFeed[] => {

@@ -1,7 +1,7 @@
 import type { PublicFeed } from '@/app/_schemas'
 import { type BundleContent, type BundleStep, findBrick } from '@/engine/core'
 import { catalogue } from '../catalogue'
-import { skipMsOf } from '../queries/feed-schedule'
+import { isUpperLimit, skipMsOf } from '../queries/feed-schedule'
 
 type UpdateGuarantee = Pick<PublicFeed, 'heartbeatMs' | 'writeGapMs' | 'deviation'>
 
@@ -11,7 +11,7 @@ export function updateGuaranteeOf(content: BundleContent, node: string, writeGap
   const deviation = deviationOf(content.plan.steps, node)
   if (skipMs === null || writeGapMs === null) return { heartbeatMs: null, writeGapMs: null, deviation }
   // A heartbeat that is shorter than the schedule’s interval cannot be met, so the interval is the guarantee.
-  return { heartbeatMs: Math.max(skipMs, writeGapMs - skipMs), writeGapMs, deviation }
+  return { heartbeatMs: isUpperLimit(content, node) ? writeGapMs : Math.max(skipMs, writeGapMs - skipMs), writeGapMs, deviation }
 }
 
 /**

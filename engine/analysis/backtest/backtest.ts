@@ -1,3 +1,4 @@
+import { planRunTimes } from '../../protocol/evaluate/next-run'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { ancestorsOf } from '../dry-run/dry-stage'
@@ -71,10 +72,15 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
   // Settings with identical outcomes share a ledger, so each ledger is measured once.
   const measures = new Map<Ledger, ReturnType<typeof measure>>()
   const current = settings.findIndex((setting) => isSameSetting(setting, currentSetting))
+  const isScheduled = typeof planRunTimes(bundle.content.plan.steps, subject.catalogue)?.next(0) === 'number'
   const points = ledgers.map((ledger, at): BacktestPoint => {
+    const setting = settings[at]
+    const heartbeat = gate && setting && gate.brick.flow?.heartbeat?.({ ...gate.step.config, ...configOf(gate, setting) })
     const writeRateAt = (node: string) => {
       const isGated = gate && ancestorsOf(bundle.content.plan.steps, node).has(gate.step.id)
-      return writeRateOf(ledger.runsOf.get(node) ?? [], timeline, isGated ? settings[at]?.heartbeatMs : undefined)
+      const writes = ledger.runsOf.get(node) ?? []
+      if (!isGated) return writeRateOf(writes, timeline, undefined)
+      return writeRateOf(writes, timeline, heartbeat?.everyMs, isScheduled ? heartbeat?.landingMs : undefined)
     }
     const writeRate = writeRateAt(output.id)
     const measured = measures.get(ledger) ?? measure(ledger)

@@ -23,14 +23,23 @@ interface Silence {
 /**
  * Estimates a step’s write rate from its writes. Each write is attributed to the heartbeat by the fraction of its interval that had passed,
  * and otherwise to a price move. Heartbeats are known for the whole period, so only moves are extrapolated into the history’s gaps.
+ * `landingMs` is set if the heartbeat is an upper limit, which writes at the last tick at least that long before it expires.
  */
-export function writeRateOf(writes: readonly PastRun[], timeline: Timeline, heartbeatMs: number | undefined): WriteRate {
+export function writeRateOf(
+  writes: readonly PastRun[],
+  timeline: Timeline,
+  heartbeatMs: number | undefined,
+  landingMs?: number,
+): WriteRate {
   const { ticks, tickMs, tickAt, timeOf } = timeline
   const all = silencesOf(writes, timeline)
   // A Deviation brick always passes its first value. That write does not recur, so it is left out of the rate.
   const writesInFirstRun = all[0]?.gapFrom === 0
   const counted = heartbeatMs !== undefined && writesInFirstRun ? all.slice(1) : all
-  const dueAfter = (timeMs: number) => tickAt(timeMs + (heartbeatMs ?? Number.POSITIVE_INFINITY))
+  function dueAfter(timeMs: number): number {
+    const expiresMs = timeMs + (heartbeatMs ?? Number.POSITIVE_INFINITY)
+    return landingMs === undefined ? tickAt(expiresMs) : Math.max(tickAt(timeMs) + 1, Math.ceil(tickAt(expiresMs - landingMs + 1)) - 1)
+  }
   // A later condition, or a trigger that starts runs only on a move, can keep a heartbeat from causing a write.
   const keepsHeartbeat =
     heartbeatMs !== undefined &&

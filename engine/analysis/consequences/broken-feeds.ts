@@ -43,7 +43,7 @@ export function listBrokenFeeds(
   versions: Versions | undefined,
   chains: Record<'was' | 'now', ChainSettings>,
 ): Consequence[] {
-  const gaps = versions && { was: longestGapsOf(versions.was), now: longestGapsOf(versions.now) }
+  const gaps = versions && [longestGapsOf, openGapsOf].map((gapsOf) => ({ was: gapsOf(versions.was), now: gapsOf(versions.now) }))
   return feeds.flatMap((change): Consequence[] => {
     const { was, node, chain, chainName } = change
     if (!was) return []
@@ -59,7 +59,8 @@ export function listBrokenFeeds(
     }
     if (was.values !== kept.now.values)
       return [{ harm: 'consumers', output: node, ...texts.otherMeaning(feed.name, plain(was.values), plain(kept.now.values)) }]
-    return versions && gaps ? compareGaps(feed, versions, [node, gaps.was(node)], [kept.node, gaps.now(kept.node)]) : []
+    if (!versions || !gaps) return []
+    return gaps.flatMap((gap) => compareGaps(feed, versions, [node, gap.was(node)], [kept.node, gap.now(kept.node)])).slice(0, 1)
   })
 }
 
@@ -86,9 +87,11 @@ function describeMove(was: Feed, now: Feed, isSameBrick: boolean, before: ChainT
   return { one, many: { ...one, cause: many.moves(all) } }
 }
 
-/** `writeGapsOf` samples only the first due times, so it misses later pauses of the schedule. */
+const openGapsOf = (content: BundleContent) => writeGapsOf(content, catalogue, SCHEDULE_START_MS)
+
+/** Also counts the pauses of the schedule. */
 function longestGapsOf(content: BundleContent): (node: string) => number | null {
-  const gapOf = writeGapsOf(content, catalogue, SCHEDULE_START_MS)
+  const gapOf = openGapsOf(content)
   const trigger = content.plan.steps.find(({ kind }) => kind === 'trigger')
   let pauseMs: number | undefined
   return (node) => {

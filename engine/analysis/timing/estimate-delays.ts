@@ -2,8 +2,8 @@ import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import { confirmationsOf } from '../../protocol/delivery/confirmations'
 import { deliveryPolicyOf, type PolicyInput, type WritePolicy } from '../../protocol/delivery/policy'
 import { triggerOf } from '../../protocol/schedule/due'
-import { sampleIntervals } from '../../protocol/schedule/write-gap'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
+import { intervalsAfter } from '../../workflow/compile/run-times'
 import { awaitedFinality, chainFinalityMs, finalityMs, longest, minedAfterMs, oldestRead, type PaceOf, RUN_MS } from './waits'
 
 /** A workflow as it would be deployed, and the pace of its chains. */
@@ -20,7 +20,7 @@ export function estimateDelays({ paceOf, nowMs, ...deployed }: TimingInput, cata
   const policy = deliveryPolicyOf(deployed, catalogue)
   const trigger = triggerOf(deployed.content, catalogue)
   const watch = trigger?.watch ?? null
-  const intervals = trigger ? sampleIntervals(trigger, nowMs) : []
+  const intervals = trigger ? intervalsAfter(trigger.next, nowMs) : []
   const isPolled = intervals.length > 0 || watch?.kind === 'block'
   // The engine looks at a watched chain once per block.
   const pollMs = watch ? paceOf(watch.chain).blockMs * ('everyBlocks' in watch ? watch.everyBlocks : 1) : Math.max(0, ...intervals)

@@ -10,6 +10,8 @@ import { cachePerPlan } from './per-plan'
 
 /** The scheduler staggers runs by up to this long. A longer delay comes from an outage, and does not recur. */
 const MAX_RECURRING_DELAY_MS = 60_000
+/** Covers delayed quotes. A longer warm-up comes from a generous max age, and says nothing about when the source updates. */
+const MAX_WARM_UP_MS = 3_600_000
 
 /** Returns when a plan’s schedule starts runs. */
 export const planRunTimes = cachePerPlan((steps, catalogue) => {
@@ -40,12 +42,12 @@ export function nextRunClockOf(id: string, plan: readonly BundleStep[], catalogu
   }
 }
 
-/** Returns the first due time after `afterMs` at which the sources must have a value: they are open, and have had time to update. */
+/** Returns the first due time after `afterMs` at which the sources should have a value: they are open, and have had time to update. */
 export function nextRunWithValue(next: NextDue, availability: Availability | undefined, afterMs: number): number | null {
   if (!availability) return next(afterMs)
   const { schedule, warmUpMs } = availability
   const runMs = nextOpenRun(schedule, next, afterMs + 1)
   if (runMs === undefined) return null
   const openedMs = lastOpening(schedule, runMs, afterMs)
-  return openedMs === undefined ? runMs : (nextOpenRun(schedule, next, openedMs + warmUpMs) ?? runMs)
+  return openedMs === undefined ? runMs : (nextOpenRun(schedule, next, openedMs + Math.min(warmUpMs, MAX_WARM_UP_MS)) ?? runMs)
 }

@@ -104,6 +104,8 @@ export interface HealthFacts extends ActivityFacts {
   nextDue(afterMs: number): number | null
   /** See `maxSkipMsOf`. */
   maxSkipMs: number | null
+  /** See `isMaxSkipUpperLimit`. */
+  isUpperLimit?: boolean
   /** Set if some sources have opening hours or a condition. */
   writes?: readonly PlannedWrite[] | undefined
   idleRuns?: ReadonlyMap<string, IdleRun> | undefined

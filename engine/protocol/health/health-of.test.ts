@@ -192,6 +192,16 @@ describe('the heartbeat', () => {
     expect(health(webhook).heartbeatMs).toBeNull()
   })
 
+  it('as an upper limit requires a write in the last run before it expires', () => {
+    const facts = {
+      nextDue: (afterMs: number) => NOW + every(HOUR)(afterMs - NOW + 10 * MINUTE) - 10 * MINUTE,
+      maxSkipMs: 90 * MINUTE,
+      ...written(70 * MINUTE),
+    }
+    expect(health(facts)).toMatchObject({ state: 'healthy', writeDueMs: NOW + 50 * MINUTE })
+    expect(health({ ...facts, isUpperLimit: true })).toMatchObject({ state: 'late', writeDueMs: NOW - 10 * MINUTE })
+  })
+
   it('spans a break in the schedule', () => {
     const afterWeekend = (afterMs: number) => every(MINUTE)(Math.max(afterMs, NOW + DAY))
     const { state, heartbeatMs } = health({ nextDue: afterWeekend, maxSkipMs: 0, ...written(DAY) })

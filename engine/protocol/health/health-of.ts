@@ -1,6 +1,8 @@
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
+import { intervalsAfter } from '../../workflow/compile/run-times'
 import { describeLostMessages } from '../deploy/after-recovery'
 import type { HealthState, LastOutcome } from '../record/statuses'
+import { heartbeatDueMs } from '../schedule/write-gap'
 import { isTolerated } from './deadlines'
 import type { ChainFacts, HealthFacts, Outstanding } from './facts'
 import { describeFailingFeeds, type FailingFeed } from './failing-feeds'
@@ -118,20 +120,19 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   return { ...health, failingFeeds, otherFeedsState }
 }
 
-/** A write is due at the schedule’s first time after the heartbeat has expired, so a weekday schedule is not late on Sunday. */
+/** A write is due only at a scheduled time, so a weekday schedule is not late on Sunday. */
 function expectedWrite(facts: HealthFacts, nowMs: number) {
   const { trigger, nextDue, maxSkipMs, lastWrite, changedMs } = facts
   if (trigger !== 'schedule' || maxSkipMs === null) return { heartbeatMs: null, writeDueMs: null }
   const writtenMs = lastWrite?.atMs ?? changedMs
   const finalMs = facts.awaitsFinality && lastWrite ? (lastWrite.runEndedMs ?? nowMs) : writtenMs
   const freeMs = Math.max(finalMs, changedMs)
-  const writeDueMs = nextDue(Math.max(writtenMs + maxSkipMs, freeMs))
-  const afterMs = writeDueMs === null ? null : nextDue(writeDueMs)
-  const intervalMs = writeDueMs === null || afterMs === null ? 0 : afterMs - writeDueMs
+  const writeDueMs = heartbeatDueMs(nextDue, freeMs, writtenMs + maxSkipMs, facts.isUpperLimit)
+  const [intervalMs = 0] = intervalsAfter(nextDue, Math.max(writtenMs + maxSkipMs, freeMs), 1)
   // The gap before the next write can be longer than the one after it, for example over a weekend.
   const waitMs = maxSkipMs === 0 && lastWrite && writeDueMs !== null && changedMs <= writtenMs ? writeDueMs - freeMs : 0
-  const dueTimes = (facts.writes ?? []).flatMap(({ node, skipMs, availability }) => {
-    const dueMs = skipMs === undefined ? null : nextDue(Math.max(writtenMs + skipMs, freeMs))
+  const dueTimes = (facts.writes ?? []).flatMap(({ node, skipMs, isUpperLimit, availability }) => {
+    const dueMs = skipMs === undefined ? null : heartbeatDueMs(nextDue, freeMs, writtenMs + skipMs, isUpperLimit)
     if (dueMs === null || !availability) return dueMs ?? []
     return postponeWhileIdle(dueMs, availability, { nextDue, lastIdleMs: facts.idleRuns?.get(node)?.atMs ?? null, nowMs })
   })

@@ -4,7 +4,7 @@ import { isOpenAt, nextOpening, nextOpenRun, openTimeBetween } from '../../../br
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { intermittentOutputsOf } from '../evaluate/availability'
-import { writeSkipsOf } from '../schedule/write-skip'
+import { landingTimesOf, writeSkipsOf } from '../schedule/write-skip'
 import { MAX_SOURCE_WAIT_MS } from './sources/max-wait'
 
 /** A write of a workflow in which some sources have opening hours or a condition. */
@@ -12,6 +12,8 @@ export interface PlannedWrite {
   node: string
   /** See `writeSkipsOf`. */
   skipMs: number | undefined
+  /** See `landingTimesOf`. */
+  isUpperLimit: boolean
   availability: Availability | undefined
 }
 
@@ -35,8 +37,13 @@ export interface WriteAvailability {
 export function plannedWritesOf(content: BundleContent, catalogue: Catalogue): PlannedWrite[] | undefined {
   const outputs = intermittentOutputsOf(content.plan.steps, catalogue)
   if (!content.settlements.some(({ node }) => outputs.has(node))) return undefined
-  const skips = writeSkipsOf(content, catalogue)
-  return content.settlements.map(({ node }) => ({ node, skipMs: skips.get(node), availability: outputs.get(node) }))
+  const [skips, landings] = [writeSkipsOf(content, catalogue), landingTimesOf(content, catalogue)]
+  return content.settlements.map(({ node }) => ({
+    node,
+    skipMs: skips.get(node),
+    isUpperLimit: landings.has(node),
+    availability: outputs.get(node),
+  }))
 }
 
 /** Returns the state of each write that can be idle. The hours decide what is closed, and the newest run what is waiting. */

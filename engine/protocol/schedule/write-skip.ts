@@ -2,6 +2,7 @@ import { inputPorts } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { PortRef } from '../../workflow/graph/graph'
+import { stepsById } from '../evaluate/per-plan'
 
 /**
  * Returns how long each write of a scheduled workflow may be skipped, in ms, by the id of its step: a brick’s heartbeat, or 0 if every run
@@ -48,4 +49,16 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
     else if (!conditional.has(node) && (feed || !canStop)) skips.set(node, 0)
   }
   return skips
+}
+
+/** Returns the writes whose heartbeat is an upper limit, by the id of their step, each with the time that it is allowed to land, in ms. */
+export function landingTimesOf({ plan, settlements }: BundleContent, catalogue: Catalogue): Map<string, number> {
+  const steps = stepsById(plan.steps, catalogue)
+  return new Map(
+    settlements.flatMap(({ node }): [string, number][] => {
+      const gate = steps.get(steps.get(node)?.inputs.run?.node ?? '')
+      const landingMs = gate && findBrick(catalogue, gate.brick, gate.version)?.flow?.heartbeat?.(gate.config).landingMs
+      return landingMs === undefined ? [] : [[node, landingMs]]
+    }),
+  )
 }

@@ -11,7 +11,7 @@ import { heldValuesOf } from '../../protocol/health/held-values'
 import { plannedWritesOf } from '../../protocol/health/idle-writes'
 import { type BlockTag, describeNodesBehind } from '../../protocol/health/nodes-behind'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
-import { maxSkipMsOf } from '../../protocol/health/write-schedule'
+import { isMaxSkipUpperLimit, maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -38,7 +38,7 @@ interface AssessOptions {
 
 type TagRead = { chain: string; tag: BlockTag }
 
-type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'writes' | 'targets' | 'awaitsFinality'> & {
+type PlanFacts = Pick<HealthFacts, 'trigger' | 'nextDue' | 'maxSkipMs' | 'isUpperLimit' | 'writes' | 'targets' | 'awaitsFinality'> & {
   watchedChain: string | undefined
   finalityChoices: (FinalityChoice & { chain: string })[]
   backfillMs: number
@@ -140,11 +140,12 @@ async function loadPlan(
   const { content } = readBundle(await text, bundleId)
   const trigger = triggerOf(content, catalogue, id)
   // Evaluating a cron expression is slow, and every assessment until the next write needs the same due times.
-  const dueTimes = createLruCache<number | null>(16)
+  const dueTimes = createLruCache<number | null>(64)
   return {
     trigger: kindOf(trigger),
     nextDue: (afterMs: number) => dueTimes.once(String(afterMs), () => trigger?.next(afterMs) ?? null),
     maxSkipMs: maxSkipMsOf(content, catalogue),
+    isUpperLimit: isMaxSkipUpperLimit(content, catalogue),
     writes: plannedWritesOf(content, catalogue),
     ...deliveryFactsOf(content, terms, catalogue),
     watchedChain: trigger?.watch?.chain,

@@ -8,6 +8,7 @@ import { Card } from '@/app/_ui/layout/card'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { receiverSnippet, soliditySnippet, viemSnippet } from '../snippets'
 import { deploymentTexts } from '../texts'
+import { FeedGaps } from './feed-gaps'
 
 const texts = deploymentTexts.feed
 
@@ -18,8 +19,8 @@ export function UseFeedCard({ target, chain }: { target: DeploymentTarget; chain
   const [tab, setTab] = useState<'solidity' | 'viem'>('solidity')
   const { feed, address, chainName } = target
   if (!feed) return <ReceiverCard target={target} />
-  const { decimals, description, writeGapMs, control } = feed
-  const snippetFeed = { address, chainId: Number(target.chain.split(':')[1]), decimals, description, writeGapMs }
+  const { decimals, description, writeGapMs, closedGapMs, control } = feed
+  const snippetFeed = { address, chainId: Number(target.chain.split(':')[1]), decimals, description, writeGapMs, closedGapMs }
   return (
     <Card title={texts.title} hint={feed.description}>
       <div className="grid grid-cols-1 gap-4 xl:grid-cols-[15.5rem_minmax(0,1fr)]">
@@ -29,6 +30,7 @@ export function UseFeedCard({ target, chain }: { target: DeploymentTarget; chain
             <MonoId id={address} head={10} tail={8} />
             <p className="text-2xs text-ink-3">{chainName}</p>
           </div>
+          <FeedGaps feed={feed} />
           <p className="text-ink-3 text-xs">
             {control?.controller || feed.isInherited ? texts.hintMovable : target.group ? texts.hintGrouped : texts.hint}
           </p>

@@ -5,6 +5,7 @@ import { Tabs } from '@/app/_ui/controls/tabs'
 import { CodeBlock } from '@/app/_ui/display/code-block'
 import { MonoId } from '@/app/_ui/display/mono'
 import { Card } from '@/app/_ui/layout/card'
+import { FeedGaps } from '../feed/feed-gaps'
 import { deploymentTexts } from '../texts'
 import { polkadotApiSnippet, polkadotJsSnippet } from './snippets'
 import { substrateTexts } from './texts'
@@ -49,6 +50,7 @@ export function SubstrateFeedCard({ feed, account: { chain, chainName, collectio
             <p className="text-ink-3">{texts.key}</p>
             <MonoId id={feed.key} head={10} tail={8} />
           </div>
+          <FeedGaps feed={feed} />
           <p className="text-ink-3">{texts.hint}</p>
         </div>
         <Tabs value={tab} onValueChange={setTab} label={texts.title} tabs={codeTabs} />

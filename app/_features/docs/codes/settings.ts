@@ -64,8 +64,8 @@ export const settingsCodes: CodeGroup = {
     heartbeat_short: {
       title: 'The heartbeat is too short',
       cause:
-        'The heartbeat expires before the next run is due. Every run therefore writes and pays for gas, even if the value has not changed.',
-      remedy: 'Set “Heartbeat” to more than the time between two runs.',
+        'The heartbeat would expire if a run skipped its write. Every run therefore writes and pays for gas, even if the value has not changed.',
+      remedy: 'Set “Heartbeat” to at least twice the time between two runs, plus a minute.',
     },
     known_draw: {
       title: 'Random numbers are predictable',

@@ -32,8 +32,9 @@ export function withTzdata(version: string, brick: Brick): Brick {
 
 /** Says that unknown time zone data can explain a difference in one part of a plan. Returns undefined if that part names no zone. */
 export function tzdataCaveat({ content: { plan } }: Bundle, part: BundleStep['part']): string | undefined {
-  // The tail also runs those steps of the head that depend only on the trigger.
-  const steps = plan.steps.filter((step) => step.part === part || (part === 'tail' && step.part === 'head'))
+  // The tail also runs those steps of the head that depend only on the trigger, and a heartbeat looks ahead to the next due time.
+  const alsoInTail = plan.steps.some(({ guards }) => guards?.length) ? ['head', 'trigger'] : ['head']
+  const steps = plan.steps.filter((step) => step.part === part || (part === 'tail' && alsoInTail.includes(step.part)))
   const [zone] = zonesIn(steps.map(({ config }) => config))
   return (
     zone &&
