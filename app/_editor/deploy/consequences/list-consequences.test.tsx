@@ -217,6 +217,7 @@ it.each(['dedupe', 'jump-limit'])('says that a deleted %s is gone, also if the w
 const HARMLESS = [
   ...['timeoutMs *', 'retries *', 'backoffMs *', 'maxBytes *', 'headers *', 'token *', 'password *', 'heartbeatMs down'],
   ...['maxAgeMs down', 'maxDispersion down', 'maxDispersionAbs down', 'maxSpread down', 'percent down', 'most down', 'max down', 'min up'],
+  'spreadLimit down',
   ...['windowMs up', 'minSources up', 'deliveryGas up', 'confirmations up', 'demo *'],
 ]
 const optionsSchema = z.object({ properties: z.record(z.string(), z.object({ enum: z.array(z.json()).optional() })) })
