@@ -250,3 +250,5 @@ const engineElsewhereFault = () =>
   new Fault('engine_elsewhere', 'This process does not run the engine.', {
     remedy: 'Start it with npx --no-install phat start, or phat engine.',
   })
+
+export { originOf } from './protocol/attest/settled-feeds'

@@ -250,6 +250,10 @@ export const deploymentListSchema = z.object({
 export const deploymentSchema = deploymentSummarySchema.extend({
   role: yourRole,
   instance: z.string(),
+  currentValues: z
+    .record(z.string(), z.string())
+    .optional()
+    .meta({ description: 'For each number of its `form`: the value of its feed, or else the last entry that was written.' }),
   /** The targets on EVM chains. */
   targets: z.array(deploymentTargetSchema),
   substrateTargets: z.array(substrateTargetSchema),

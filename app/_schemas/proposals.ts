@@ -96,6 +96,10 @@ export const proposalDetailsSchema = proposalSchema.extend({
     .meta({
       description: 'While the proposal is open: what the owner’s key has done without approvals in the last 30 days, newest first.',
     }),
+  currentValues: z
+    .record(z.string(), z.string())
+    .optional()
+    .meta({ description: 'While a proposal with a form’s values is open: the numbers that they would replace. No signature covers them.' }),
   rehearsal: rehearsalSchema.nullable().meta({ description: 'The installation’s rehearsal of an upgrade. No signature covers it.' }),
   noRehearsal: z
     .object({ isPending: z.boolean(), reason: z.string() })

@@ -40,7 +40,12 @@ export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema |
       subtitle: ({ percent, proposed }: Config) => (percent !== '' ? 'From the last write' : proposed ? 'Proposed range' : 'Your range'),
       rows: ({ percent, expectedMin, expectedMax, releaseAfterMs, acceptedValue }: Config) => [
         ...(percent === '' ? [] : [{ label: 'Max jump', value: `${percent}\u00a0%` }]),
-        ...(expectedMin && expectedMax ? [{ label: 'Expected', value: `${expectedMin} to ${expectedMax}` }] : []),
+        ...(expectedMin && expectedMax
+          ? [
+              { label: 'Min', value: expectedMin },
+              { label: 'Max', value: expectedMax },
+            ]
+          : []),
         { label: 'Release', value: releaseAfterMs === undefined ? 'by the owner' : `after ${formatDuration(releaseAfterMs)}` },
         ...(acceptedValue === undefined ? [] : [{ label: 'Accepted', value: acceptedValue }]),
       ],

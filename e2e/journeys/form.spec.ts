@@ -22,4 +22,12 @@ test('a fund’s owner types the daily value, and the feed shows it', async ({ p
   await dialog.getByRole('textbox', { name: 'nav' }).fill('98.31')
   await dialog.getByRole('button', { name: 'Sign and run' }).click()
   await expect(main.locator('[data-feed-value]')).toContainText('98.31')
+
+  await main.getByRole('button', { name: 'Run now' }).first().click()
+  await dialog.getByRole('textbox', { name: 'nav' }).fill('9831')
+  await expect(dialog).toContainText(/Current value: 98\.31\. Change: \+9900\s%/)
+  await dialog.getByRole('button', { name: 'Sign and run' }).click()
+  await dialog.getByRole('checkbox', { name: 'Yes, nav is 9831' }).click()
+  await dialog.getByRole('textbox', { name: 'nav' }).fill('983.1')
+  await expect(dialog.getByRole('checkbox', { name: 'Yes, nav is 983.1' })).not.toBeChecked()
 })

@@ -13,6 +13,7 @@ test('a feed with a formula, drawn by mouse, writes what the formula gives', asy
   await field(page, 'expression').locator('.cm-content').fill('value * 2')
   await answer(page, /^Their median/)
   await answer(page, /^Always/)
+  await page.getByRole('textbox', { name: /^Feed name/ }).fill('Doubled')
   await answer(page, /^A price feed/)
   await savedWith(page, ['price-oracle.price → formula.value', 'formula.result → median.value', 'median.value → feed-write.value'])
   await expect.poll(async () => (await savedGraph(page))?.nodes.find(({ id }) => id === 'formula')?.config.expression).toBe('value * 2')

@@ -104,7 +104,9 @@ test('the local Asset Hub starts with one click, is read into an EVM feed, and g
     await page.getByRole('option', { name: /^Local Asset Hub/ }).click()
     await field(page, 'arguments').getByRole('textbox').fill(RECIPIENT)
     await page.getByRole('button', { name: 'Use UNIT (12 decimals)' }).click()
-    for (const name of [/^Their median/, /^Always/, /^A price feed/]) await answer(page, name)
+    for (const name of [/^Their median/, /^Always/]) await answer(page, name)
+    await page.getByRole('textbox', { name: /^Feed name/ }).fill('Balance')
+    await answer(page, /^A price feed/)
     await expect(page.getByText('Compiles').first()).toBeVisible()
     // The transfer may not be finalized yet.
     await expect(async () => {

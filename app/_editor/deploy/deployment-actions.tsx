@@ -137,6 +137,7 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
       {confirming === 'run' && form && (
         <ValuesDialog
           fields={form}
+          current={deployment.currentValues}
           unsent={unsentValues}
           approvers={approvers}
           onClose={() => setConfirming(undefined)}

@@ -229,6 +229,8 @@ export const deployTexts = {
   close: 'Close',
   run: 'Run now',
   valuesTitle: 'Enter the values of this run',
+  largeChange: 'This is a large change. Check the digits and the decimal point, then confirm it.',
+  confirmValues: (values: readonly string[]) => `Yes, ${values.join(' and ')}`,
   signAndRun: 'Sign and run',
   paused: 'Paused. No new runs start.',
   pausedWatch: 'Paused. You can catch up on missed events when you resume.',

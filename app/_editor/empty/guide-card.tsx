@@ -12,12 +12,13 @@ import { nextProblem } from '../commands/view'
 import { useEditor, useEditorStore } from '../state/context'
 import { guideCardTexts as texts } from '../texts/guide-card'
 import { findSources } from './find-sources'
-import { answerGuide, GUIDE_STEPS, guideAnswers, guideStep } from './guide'
+import { answerGuide, GUIDE_STEPS, guideAnswers, guideStep, type WriteDetails } from './guide'
 import { GuideAnswer } from './guide-answer'
 import { guideHint } from './hints'
 import { moveFocusByArrowKey } from './move-focus'
 import type { GuideChoice } from './triggers'
 import { useGuide } from './use-guide'
+import { useWriteDetails } from './use-write-details'
 
 // Both need the parsers of CSV and XML, which the other answers do not.
 const SourceStep = lazyComponent(() => import('./source-step').then(({ SourceStep }) => SourceStep))
@@ -40,16 +41,18 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
   const step = guideStep(graph, catalogue, skipped)
   const views = useEditor((state) => state.compiled.views)
   const guide = useGuide()
-  const answer = (choice: GuideChoice) =>
+  const answer = (choice: GuideChoice, details: WriteDetails) =>
     guide(choice, (state) => {
-      const edit = answerGuide(state.history.present, state.catalogue, choice)
+      const edit = answerGuide(state.history.present, state.catalogue, choice, details)
       const next = guideStep(edit.graph, state.catalogue, skipped)
       return { edit, announcement: texts.added(choice.title, next === undefined ? texts.ready : texts.asks[next]) }
     })
   const [asked, ask] = useState<GuideChoice['source']>()
   function choose(choice: GuideChoice) {
+    const details = writeDetails.read(choice)
+    if (!details) return
     if (choice.source) ask(choice.source)
-    else if (choice.bricks.length > 0) answer(choice)
+    else if (choice.bricks.length > 0) answer(choice, details)
     else if (step) store.getState().set({ guide: new Set([...skipped, step]) })
   }
   const run = useRun()
@@ -61,6 +64,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new question takes the keyboard to its first answer
   useEffect(() => (asked ? undefined : first.current?.focus({ preventScroll: true })), [step, asked])
   const choices: readonly GuideChoice[] = step === undefined ? [] : guideAnswers(step, { graph, views, catalogue }, bricks)
+  const writeDetails = useWriteDetails(choices, { graph, views, catalogue })
   const hint = guideHint(step, { graph, views, catalogue }, diagnostics)
   const at = step === undefined ? GUIDE_STEPS.length : GUIDE_STEPS.indexOf(step)
   const found = findSources(graph)
@@ -121,6 +125,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
         ) : (
           <fieldset className="min-w-0">
             <legend className="mb-1.5 font-strong text-sm">{texts.asks[step]}</legend>
+            {writeDetails.fields}
             <div className="grid grid-cols-2 gap-2 sm:grid-cols-[repeat(auto-fit,minmax(10.5rem,1fr))]">
               {choices.map((choice, index) => (
                 <GuideAnswer key={choice.id} choice={choice} ref={index === 0 ? first : undefined} onChoose={() => choose(choice)} />

@@ -25,6 +25,7 @@ import { guideCardTexts } from '../texts/guide-card'
 import { findResultParts, findSources, settingOfSources } from './find-sources'
 import { type NextValue, RECIPES } from './recipes'
 import { type GuideChoice, triggerChoices } from './triggers'
+import { findTypedNumber, guardTypedNumber } from './typed-number'
 
 /** The questions that lead from an empty canvas to a workflow, in order. */
 export const GUIDE_STEPS = ['when', 'look', 'agree', 'onlyIf', 'write'] as const
@@ -37,6 +38,7 @@ const ANY_NUMBER: NextValue = {
   source: 'other',
   canWait: false,
   canJump: true,
+  isTyped: false,
   name: '',
   parts: [],
 }
@@ -102,21 +104,34 @@ export function guideChoices(step: GuideStep, bricks: readonly Brick[], catalogu
     if ('source' in recipe) return [{ id, title, note, icon: recipe.icon, bricks: [], source: recipe.source }]
     const added = typeof recipe.bricks === 'function' ? recipe.bricks(value) : recipe.bricks
     const brick = newestBrick(catalogue, added.at(-1)?.brick ?? '')
-    return brick ? [{ id, title, note, icon: brick.icon, bricks: added }] : []
+    const asksName = id === 'feed' && step === 'write' && !value.name && (value.kind === 'price' ? 'optional' : 'required')
+    return brick ? [{ id, title, note, icon: brick.icon, bricks: added, ...(asksName && { asksName }) }] : []
   })
 }
 
+/** What the user has typed beside the last question: the name of a feed, and a typical value of a Form’s number. */
+export interface WriteDetails {
+  name?: string | undefined
+  typical?: string | undefined
+}
+
 /** Adds an answer’s bricks one after another, and selects the first, whose settings are filled in first. */
-export function answerGuide(graph: Graph, catalogue: Catalogue, { bricks }: GuideChoice): Edit {
-  let edit: Edit = { graph }
+export function answerGuide(graph: Graph, catalogue: Catalogue, { bricks }: GuideChoice, { name, typical }: WriteDetails = {}): Edit {
+  let edit: Edit = { graph: name && isUntitled(graph) ? { ...graph, name } : graph }
   for (const { brick: id, config = {} } of bricks) {
     const brick = newestBrick(catalogue, id)
     if (!brick) continue
     const graphContext = graphContextOf(edit.graph, catalogue)
-    const added = avoidOverlap(edit.graph, extend(graphContext, brick, config), catalogue, graphContext.views)
+    const added = avoidOverlap(
+      edit.graph,
+      extend(graphContext, brick, name ? { ...config, description: name } : config),
+      catalogue,
+      graphContext.views,
+    )
     const [node] = added.selection ?? []
     const takesFields = node !== undefined && (brick.kind === 'settle' || brick.kind === 'effect' || id === 'perform-once')
     edit = { ...added, ...edit, graph: takesFields ? wireByName(added.graph, catalogue, node) : added.graph }
+    if (brick.kind === 'settle' && isTypedNumber(graphContext)) edit = { ...edit, graph: guardTypedNumber(edit.graph, typical) }
   }
   return edit
 }
@@ -183,6 +198,12 @@ const decides = (node: GraphNode, catalogue: Catalogue): boolean => ['flow', 'st
 const sourceOf = ({ graph, catalogue }: GraphContext): GraphNode | undefined =>
   graph.nodes.findLast((node) => hasKind(brickOf(node, catalogue), 'observe')) ?? valueTriggerOf(graph, catalogue)
 
+/** Whether the workflow’s value is a number from a Form. */
+export function isTypedNumber(graphContext: GraphContext): boolean {
+  const typed = findTypedNumber(graphContext.graph)
+  return typed !== undefined && typed.form === sourceOf(graphContext)
+}
+
 function valuesOf({ views, catalogue }: GraphContext, node: GraphNode | undefined): readonly string[] {
   const brick = node && brickOf(node, catalogue)
   return brick ? autoWirePortsOf(brick, views[node.id]?.outputs ?? {}).values : []
@@ -211,6 +232,7 @@ function nextValueOf(graphContext: GraphContext): NextValue {
     source: EVENT_SOURCES.get(source?.brick) ?? (valueTriggerOf(graph, catalogue) ? 'trigger' : 'other'),
     canWait: settingOfSources(graph, 'confirmed', 'when').includes(undefined),
     canJump: !hasMaxJump(graph) && lowerLimits.every((min) => Number(min) > 0),
+    isTyped: isTypedNumber(graphContext),
     name: findSources(graph) || graph.nodes.some(({ config }) => config.confirmed) ? valueNameOf(graph) : '',
     parts: findResultParts(graph),
   }

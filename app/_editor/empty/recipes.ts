@@ -17,6 +17,8 @@ export interface NextValue {
   canWait: boolean
   /** Whether a Jump limit can be added. It measures in percent, which does not suit a value that may be 0 or negative. */
   canJump: boolean
+  /** Whether the value is a number from a Form. */
+  isTyped: boolean
   /** What the user called a confirmed value, or empty text. */
   name: string
   /** The two numbers of a result, if it has two. */
@@ -68,7 +70,10 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
     // A chain has its own trigger for crossings, and no schedule that limits its runs.
     crossed: { bricks: [{ brick: 'hysteresis' }], offered: (value) => isNumber(value) && value.source === 'other' },
     field: { icon: 'filter', source: { purpose: 'condition' }, offered: ({ canWait }) => canWait },
-    steady: { bricks: [{ brick: 'jump-limit' }], offered: (value) => isNumber(value) && value.canJump && value.source === 'other' },
+    steady: {
+      bricks: [{ brick: 'jump-limit' }],
+      offered: (value) => isNumber(value) && value.canJump && (value.source === 'other' || value.isTyped),
+    },
     once: { bricks: [{ brick: 'once' }], offered: (value) => !isUpkeep(value) },
     fresh: { bricks: [{ brick: 'dedupe' }] },
     rare: { bricks: [{ brick: 'rate-limit' }], offered: ({ source }) => source !== 'other' },

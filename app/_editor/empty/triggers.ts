@@ -12,6 +12,8 @@ export interface GuideChoice {
   note: string
   icon: string | undefined
   bricks: readonly { brick: string; config?: GraphNode['config'] }[]
+  /** Set if the answer adds a feed that the user has not named yet. A price may keep the name of its pair. */
+  asksName?: 'required' | 'optional'
   /** The slug of the template that the answer opens instead. */
   template?: string
   /** Set if the answer opens the dialog that confirms a source. `example` is a URL of the demo market. */

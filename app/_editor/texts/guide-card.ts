@@ -50,6 +50,14 @@ export const guideCardTexts = {
     onlyIf: ['Always', 'on every run'],
     otherwise: ['No other condition', 'go on to the next question'],
   },
+  details: {
+    name: 'Feed name',
+    examples: { required: 'such as Fund NAV', optional: 'the price’s pair' },
+    noName: 'Enter the name that contracts will read.',
+    typical: 'Typical value',
+    typicalUse: 'an entry far from it is held',
+    badTypical: 'Enter a number such as 104.52.',
+  },
   hints: {
     trigger: 'First complete the trigger’s settings. The next brick uses its values.',
     contract: (port: string) =>

@@ -92,7 +92,7 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
   )
 }
 
-function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: ProposalDetails }) {
+function AskedCard({ proposal: { signed, deployment, createdMs, currentValues } }: { proposal: ProposalDetails }) {
   const { act } = signed
   const proposer = (
     <>
@@ -103,7 +103,7 @@ function AskedCard({ proposal: { signed, deployment, createdMs } }: { proposal: 
     <Card title={texts.asked}>
       <p className="wrap-anywhere mb-2 text-sm">{explainAct(act)}</p>
       {act.action === 'release' && <ReleasedRanges ranges={act.ranges} />}
-      {'values' in act && <TypedValues values={act.values} />}
+      {'values' in act && <TypedValues values={act.values} current={currentValues} />}
       <KeyValue
         facts={[
           { id: 'proposer', name: texts.proposer, value: proposer },

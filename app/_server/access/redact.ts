@@ -72,7 +72,7 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
     const lastFailure = visible.lastFailure && { ...visible.lastFailure, reason: WITHHELD, remedy: '' }
     const first = visible.firstQueuedRun
     const firstQueuedRun = first && { ...first, reason: first.reason && WITHHELD }
-    return { ...withholdDeployment(visible), lastFailure, failedSources: undefined, firstQueuedRun, notices: [] }
+    return { ...withholdDeployment(visible), lastFailure, failedSources: undefined, currentValues: undefined, firstQueuedRun, notices: [] }
   },
   async listOpenItems(reply, request, subject) {
     if (!(await isWithheld(request, subject))) return reply

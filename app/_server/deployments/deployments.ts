@@ -24,6 +24,7 @@ import { findWithUndeployedChanges } from '../queries/workflow-ahead'
 import { usesSafe } from '../safe-grants/check-grants'
 import { findAbandonedFeeds } from './abandoned-feeds'
 import { viewEarlierGroups, viewFeedGroups } from './feed-view'
+import { findCurrentValues } from './form-values'
 import { runtimeWarnings, viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
 import { findAccounts, viewSubstrateAccounts, viewSubstrateTargets } from './substrate-views'
@@ -104,6 +105,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
       ahead: workflow.deletedMs === null && (await findWithUndeployedChanges(db, [id])).has(id),
       deleted: workflow.deletedMs !== null,
     },
+    currentValues: summary.form && (await findCurrentValues(db, id, summary.form, content, [...targets, ...substrateTargets])),
     hook: hookOf(content, id),
     watch: await viewWatch(db, summary),
     lastFailure,

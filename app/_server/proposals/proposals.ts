@@ -7,6 +7,7 @@ import { callerOf } from '../access/caller'
 import { ownersOf, requireRole, roleOn, workflowRoles } from '../access/roles'
 import { database } from '../database'
 import { prepareKeptVersion, prepareVersion } from '../deployments/acts'
+import { viewDeployment } from '../deployments/deployments'
 import { presentProposal } from '../deployments/proposal-view'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
@@ -99,7 +100,8 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   const isOpen = proposal.status === 'pending' || proposal.status === 'approved'
   const unapprovedActions = isOpen ? await installation().listUnapprovedActions(proposal.deployment) : []
   const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], unapprovedActions, ...quotes }
-  if (!version) return { ...shown, comparison: null, rehearsal: null, noRehearsal: null }
+  const currentValues = isOpen && 'values' in act ? (await viewDeployment(proposal.deployment)).currentValues : undefined
+  if (!version) return { ...shown, currentValues, comparison: null, rehearsal: null, noRehearsal: null }
   const { bundle } = await database().deploymentVersion.findUniqueOrThrow({
     where: { deploymentId_n: { deploymentId: proposal.deployment, n: proposal.baseVersion } },
     select: { bundle: { select: { text: true } } },

@@ -25,7 +25,9 @@ export const follow: Example = async (reader) => {
   await settings.locator('[data-field="where"] [data-part="value"]').fill('>= 100')
   await save('public/docs/chain-triggers-settings.png')
 
-  await answer('Nothing more', 'Always', 'A price feed', 'Dry run it')
+  await answer('Nothing more', 'Always')
+  await page.getByRole('textbox', { name: /^Feed name/ }).fill('Last transfer')
+  await answer('A price feed', 'Dry run it')
   await page.getByText('Started with a sample event').waitFor()
   await save('public/docs/chain-triggers-dry-run.png', page.locator('.react-flow'))
 

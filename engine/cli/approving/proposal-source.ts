@@ -29,6 +29,7 @@ const reportedSchema = z.object({
     )
     .catch([])
     .transform((all) => all.filter(({ isFromInstallation }) => isFromInstallation)),
+  currentValues: z.record(z.string(), z.string().regex(/^-?[\d.]{1,200}$/)).catch({}),
   unapprovedActions: z.array(z.object({ atMs: z.int().min(0).max(8_640_000_000_000_000), text: z.string() })).catch([]),
 })
 
@@ -76,7 +77,11 @@ async function openLink(link: string): Promise<ProposalSource> {
     state: reply,
     claims: reply.enclaves,
     rehearsal: rehearsal ? rehearsalLines(rehearsal, url) : noRehearsal ? [`There is none. ${noRehearsal.reason}`] : undefined,
-    reported: reportedSchema.parse({ consequences: reply.consequences, unapprovedActions: reply.unapprovedActions }),
+    reported: reportedSchema.parse({
+      consequences: reply.consequences,
+      unapprovedActions: reply.unapprovedActions,
+      currentValues: reply.currentValues,
+    }),
     askNodes: (challenge) => client.getProposalStatements({ params: { id }, query: { challenge } }, APPLY_OPTIONS),
     add: (approval) => client.approveProposal({ params: { id }, body: approval }, APPLY_OPTIONS),
   }

@@ -6,11 +6,12 @@ import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import type { Client } from '../../sdk/client'
 import { type Proposal, propose } from '../approving/propose'
 import { UsageError } from '../command'
+import { oneLine } from '../terminal/safe-console'
 import { findByName, getOwnDeployment, runningVersion } from './find-deployment'
 import { loadWorkflow } from './load-workflow'
 import { readId } from './options'
 import type { Signer } from './read-key'
-import { readRunValues } from './run-values'
+import { changeLines, readRunValues } from './run-values'
 import { isTransient, nextAction, withRetries } from './signed-action'
 
 /** The status that each action leads to. */
@@ -71,6 +72,7 @@ export async function prepareAct(
   const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
   const text = { version: 2, name: deployment.name, address }
   const typed = action === 'run' && readRunValues(values, deployment.form)
+  if (typed) for (const line of changeLines(typed.values, deployment.currentValues)) console.error(oneLine(line))
   const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...fields, ...typed })
   const hasApprovers = needsApprovals(act) && deployment.keyChanges !== undefined && (await runningVersion(deployment)).terms.approvers
   return {

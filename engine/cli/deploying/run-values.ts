@@ -1,5 +1,6 @@
 import type { FormField, TypedValue } from '../../../bricks/kit/types/form-field'
 import { checkTypedValues } from '../../../bricks/kit/types/typed-value'
+import { type CurrentValues, describeChange } from '../../../bricks/kit/types/value-change'
 import { UsageError } from '../command'
 
 /** Turns the `--value NAME=VALUE` flags into the fields of a `run` act. @throws {UsageError} @throws {Fault} `bad_value`. */
@@ -17,3 +18,10 @@ export function readRunValues(flags: readonly string[], fields: readonly FormFie
   checkTypedValues(fields, values)
   return { values }
 }
+
+/** Returns a line for each typed number that has a current value. */
+export const changeLines = (values: readonly TypedValue[] | undefined, current: CurrentValues | undefined): string[] =>
+  (values ?? []).flatMap((typed) => {
+    const change = describeChange(typed, current)
+    return change ? `${typed.name} = ${typed.value}. ${change.text}${change.isLarge ? ' WARNING: this is a large change.' : ''}` : []
+  })

@@ -41,7 +41,7 @@ export const isValueOf = ({ id, inputs }: BundleStep, written: PortRef | undefin
   [{ node: id, port: 'value' }, inputs.value].some((ref) => ref?.node === written.node && ref.port === written.port)
 
 /** Names the output that a value comes from, looking through the bricks that pass it on unchanged. */
-function originOf(ref: PortRef | undefined, steps: readonly BundleStep[], catalogue: Catalogue): string {
+export function originOf(ref: PortRef | undefined, steps: readonly BundleStep[], catalogue: Catalogue): string {
   const source = ref?.port === 'value' ? stepsById(steps, catalogue).get(ref.node) : undefined
   const brick = source && findBrick(catalogue, source.brick, source.version)
   const isUnchanged = source && (brick?.flow?.gate || brick?.flow?.hold || brick?.flow?.passesValue?.(source.config))

@@ -2,6 +2,7 @@
 import { type FormEvent, useState } from 'react'
 import type { Deployment } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
+import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { Select } from '@/app/_ui/controls/select'
 import { TextInput } from '@/app/_ui/controls/text-input'
@@ -9,11 +10,13 @@ import { Window } from '@/app/_ui/overlays/window'
 import { Fault } from '@/bricks/kit/fault'
 import { type FormField, type TypedValue, unitOfField } from '@/bricks/kit/types/form-field'
 import { readTypedValue } from '@/bricks/kit/types/typed-value'
+import { type CurrentValues, describeChange } from '@/bricks/kit/types/value-change'
 import { proposalTexts } from '../approvers/proposal-texts'
 import { deployTexts } from '../texts'
 
 interface Props {
   fields: readonly FormField[]
+  current: CurrentValues | undefined
   /** The values of an attempt that failed or was cancelled. */
   unsent: readonly TypedValue[] | undefined
   approvers: Deployment['approvers']
@@ -32,16 +35,19 @@ function errorOf(typed: TypedValue): string | undefined {
   }
 }
 
-/** Asks for the values of a Form trigger. */
-export function ValuesDialog({ fields, unsent = [], approvers, onClose, onConfirm }: Props) {
+/** Asks for the values of a Form trigger. A large change must be confirmed with a checkbox, which a double click cannot pass. */
+export function ValuesDialog({ fields, current, unsent = [], approvers, onClose, onConfirm }: Props) {
   const [texts, setTexts] = useState(() => new Map(unsent.map(({ name, value }) => [name, value])))
   const [isSubmitted, setSubmitted] = useState(false)
   const values = fields.map(({ name, type }) => ({ name, type, value: texts.get(name)?.trim() ?? '' }))
+  const [isConfirmed, setConfirmed] = useState(false)
+  const large = values.filter((typed) => describeChange(typed, current)?.isLarge)
+  const asksAgain = isSubmitted && large.length > 0
 
   function submit(event: FormEvent) {
     event.preventDefault()
     setSubmitted(true)
-    if (!values.some(errorOf)) onConfirm(values)
+    if (!values.some(errorOf) && (large.length === 0 || isConfirmed)) onConfirm(values)
   }
 
   return (
@@ -49,9 +55,12 @@ export function ValuesDialog({ fields, unsent = [], approvers, onClose, onConfir
       <form onSubmit={submit} className="flex flex-col gap-2">
         {values.map((typed, at) => {
           const { name, type } = typed
-          const set = (text: string) => setTexts(new Map(texts).set(name, text))
+          const set = (text: string) => {
+            setTexts(new Map(texts).set(name, text))
+            setConfirmed(false)
+          }
           return (
-            <Field key={name} label={name} error={isSubmitted ? errorOf(typed) : undefined}>
+            <Field key={name} label={name} help={describeChange(typed, current)?.text} error={isSubmitted ? errorOf(typed) : undefined}>
               {type === 'bool' ? (
                 <Select value={texts.get(name)} options={BOOLEANS} onValueChange={set} />
               ) : (
@@ -67,7 +76,22 @@ export function ValuesDialog({ fields, unsent = [], approvers, onClose, onConfir
             </Field>
           )
         })}
-        <Button type="submit" variant="primary" className="self-end">
+        {asksAgain && (
+          <div role="alert" className="wrap-anywhere rounded-3 bg-warn-soft px-3 py-2 text-sm">
+            <p>{deployTexts.largeChange}</p>
+            <Checkbox
+              label={deployTexts.confirmValues(large.map(({ name, value }) => `${name} is ${value}`))}
+              checked={isConfirmed}
+              onCheckedChange={setConfirmed}
+            />
+          </div>
+        )}
+        <Button
+          type="submit"
+          disabledReason={asksAgain && !isConfirmed ? deployTexts.largeChange : undefined}
+          variant="primary"
+          className="self-end"
+        >
           {approvers ? proposalTexts.propose : deployTexts.signAndRun}
         </Button>
       </form>

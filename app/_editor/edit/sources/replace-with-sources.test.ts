@@ -160,6 +160,15 @@ test('parameters and samples move into the entries', () => {
   expect(after.nodes.flatMap(sampleKeysOf).map((key) => after.meta.samples?.[key])).toEqual(['a', undefined, 'c'])
 })
 
+test('only a range that its sample would propose again is marked as proposed', () => {
+  const range = { min: '16', max: '400' }
+  const before = oldFeed([{ ...A, guards: { range } }, B, { ...C, request: { url: 'https://other.example/gold' }, guards: { range } }])
+  const sample = JSON.stringify({ price: 80, time: Date.now() })
+  const after = fixed({ ...before, meta: { ...before.meta, samples: { 'json-select': sample, 'json-select-2': sample } } })
+  const guards = [{ proposedRange: range }, B.guards, { range }]
+  expect(after.nodes.at(-1)).toMatchObject({ version: 2, config: { sources: guards.map((guards) => ({ guards })) } })
+})
+
 test('a request that another reader needs is kept', () => {
   const after = fixed(withBrick(oldFeed(), 'json-select', 5, { path: '$.state', as: 'text' }, ['http-fetch', 'body', 'json']))
   expect(after.nodes.map(({ id }) => id).join(' ')).toBe('interval http-fetch median deviation feed-write extra sources')

@@ -1,0 +1,32 @@
+import { type Graph, type GraphNode, valueAt } from '@/engine/core'
+import { insertJumpLimit } from '@/engine/workflow/source/entries/proposed-hold'
+import { proposeRange } from '@/engine/workflow/source/propose-guards'
+import { setConfig } from '../edit/config'
+import { isRecord } from '../versions/same'
+
+/** Holds a misplaced decimal point, and passes an ordinary day’s move. */
+const MAX_JUMP_PERCENT = '25'
+
+/** Returns the graph’s Form and its first number, if it has one. */
+export function findTypedNumber({ nodes }: Graph): { form: GraphNode; field: string } | undefined {
+  const form = nodes.find(({ brick, disabled }) => brick === 'form' && !disabled)
+  const fields = isRecord(form?.config.fields) ? form.config.fields : { value: 'decimal' }
+  const field = Object.keys(fields).find((name) => String(fields[name]).startsWith('decimal'))
+  return form && field ? { form, field } : undefined
+}
+
+/** Has a surprising typed number held. A `typical` value adds the range that a fetched one would get, which also guards the first entry. */
+export function guardTypedNumber(start: Graph, typical?: string): Graph {
+  const typed = findTypedNumber(start)
+  if (!typed) return start
+  const { form, field } = typed
+  const users = start.wires.flatMap(({ from, to }) => (from.node === form.id && from.port === field ? to.node : []))
+  if (users.length === 0) return start
+  const range = typical === undefined ? undefined : proposeRange(typical, { value: { path: `$.${field}`, as: 'decimal' } })
+  const expected = range && { expectedMin: range.min, expectedMax: range.max }
+  // Without a sample, a dry run uses 100, which the range might hold.
+  const graph = range && !valueAt(form.config, ['samples', field]) ? setConfig(start, form.id, ['samples', field], typical).graph : start
+  const chosen = graph.nodes.find(({ id, brick }) => brick === 'jump-limit' && users.includes(id))
+  if (!chosen) return insertJumpLimit(graph, form, field, { percent: Number(range?.min) <= 0 ? '' : MAX_JUMP_PERCENT, ...expected })
+  return { ...graph, nodes: graph.nodes.map((node) => (node === chosen ? { ...node, config: { ...expected, ...node.config } } : node)) }
+}
