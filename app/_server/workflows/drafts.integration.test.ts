@@ -30,8 +30,9 @@ it('guards a source whose response it is given, and reports the status of anothe
     sources: [{ state: 'proposed' }, { state: 'unconfirmed' }],
     questions: [{ problem: expect.stringContaining('401') }],
   })
-  expect(body.graph?.nodes.filter(({ brick }) => brick === 'sources')).toMatchObject([
-    { config: { sources: [{ guards: { range: { min: '20', max: '500' } } }, {}] } },
+  expect(body.graph?.nodes.filter(({ brick }) => brick === 'sources' || brick === 'jump-limit')).toMatchObject([
+    { config: { sources: [{ guards: { positive: true } }, {}] } },
+    { config: { expectedMin: '20', expectedMax: '500' } },
   ])
 })
 

@@ -53,7 +53,7 @@ test('three URLs become a named feed, and a far value is named', async () => {
   const args = ['confirm', ...threeSources(2650, 2651, 3000), '--name', 'Gold', '-o', out, '--json']
   const { code, output } = await phat(...args)
   expect([code, output.match(/\(\d+\) is more than 5/g)]).toEqual([EXIT.ok, ['(3000) is more than 5']])
-  expect(nodes()).toMatchObject([{}, { config: { name: 'Gold' } }, {}, { config: { description: 'Gold' } }])
+  expect(nodes()).toMatchObject([{}, { config: { name: 'Gold' } }, {}, { brick: 'jump-limit' }, { config: { description: 'Gold' } }])
   expect(await dryRun()).toContain('Would write 2,650.5 ')
   expect((await phat(...args, '--max-spread', '20')).output).not.toContain('is more than')
 })
@@ -112,4 +112,19 @@ test.each([
   [['--name', ' '], '1 to 64 characters'],
 ])('%j is a usage error', async (args, message) => {
   expect(await phat('confirm', serve('a', '{"price":1}'), ...args)).toEqual({ code: EXIT.usage, output: expect.stringContaining(message) })
+})
+
+test.each([
+  ['two providers', 1, [], /Would write 12 /],
+  ['one provider', 0, [], /Held: 12 is outside the expected range of 16 to 400/],
+  ['a typed range', 1, ['--range', '16..400'], /12 is below 16/],
+])('a fall from 80 to 12 with %s, also after confirming again', async (_, host, flags, result) => {
+  for (const name of ['coin', 'twin']) serve(name, '{"price":80}')
+  const { output } = await phat('confirm', ...flags, `http://${hosts[0]}/coin`, `http://${hosts[host]}/twin`, '-o', out, '--json')
+  expect(JSON.parse(output).sources[0].guards).toEqual({ range: { min: '16', max: '400' } })
+  const before = nodes()
+  expect((await phat('confirm', out, '--source', '1', '--write')).code).toBe(EXIT.ok)
+  expect(nodes()).toEqual(before)
+  for (const name of ['coin', 'twin']) serve(name, '{"price":12}')
+  expect(await dryRun()).toMatch(result)
 })
