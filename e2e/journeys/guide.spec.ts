@@ -107,7 +107,8 @@ test('a named feed from three APIs, one with OAuth2, is built and signed in at m
   const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
   const feed = { address: run.settlements[0].receiver, abi: FEED }
   expect(await chain.readContract({ ...feed, functionName: 'description' })).toBe('Gold')
-  expect((await chain.readContract({ ...feed, functionName: 'latestRoundData' }))[1]).toBe(2650_10000000n)
+  // The first two URLs have one provider, so they share a vote.
+  expect((await chain.readContract({ ...feed, functionName: 'latestRoundData' }))[1]).toBe(2650_32500000n)
   const evidence = JSON.stringify(await callApi(page.request, `runs/${run.id}/evidence`))
   const tokens = (await messagesAt(`http://${process.env.PHAT_E2E_RECEIVER}/oauth-tokens`)).map(({ body }) => body)
   expect(tokens).not.toEqual([])
@@ -147,6 +148,8 @@ test('sources are added, renamed, compared, changed and removed in the inspector
   await click(guide, /^Dry run it/)
   await expect(brick(page, 'Sources')).toContainText(/Bankchanged.*2,651\.5/)
   await click(bank, 'Guards and request')
+  await bank.getByLabel('Lowest', { exact: true }).fill('500')
+  await expect(bank).toContainText('Fixed range')
   await bank.getByLabel('Highest', { exact: true }).fill('1')
   await expect(bank).toContainText('is above its max')
   await bank.getByLabel('Highest', { exact: true }).fill('4000')
