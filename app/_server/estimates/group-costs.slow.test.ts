@@ -12,7 +12,7 @@ const chain = { id: 'eip155:1', name: '', symbol: '', local: false, relayer: nul
 const RUNS_PER_DAY = 1_440
 const { feed: newFeed, signerSet } = worksOf(chain, { n: 4, generation: 2, isFeed: true, deliveryGas: 0 })
 
-/** Quotes one feed for each heartbeat, at 1 wei per gas. The schedule adds a minute to a heartbeat. */
+/** Quotes one feed for each heartbeat, at 1 wei per gas. Each is written a minute before its heartbeat expires. */
 function costOf(heartbeatsMin: readonly number[], { keepsAll = false, existing = 0 } = {}) {
   const $rows = heartbeatsMin.map((minutes, at) => ({ pair: `C${at}/USD`, heartbeatMs: minutes * 60_000 }))
   const nodes = template.nodes.map((node) => (node.id === 'feeds' ? { ...node, config: { ...node.config, $rows } } : node))
@@ -44,7 +44,7 @@ test.each([
 })
 
 test('a month ranges from heartbeats that share their reports to runs in which every feed is due', () => {
-  const { weiPerMonthAtLeast, weiPerMonthAtMost, weiPerDayAtMost, group } = costOf([59, 29])
+  const { weiPerMonthAtLeast, weiPerMonthAtMost, weiPerDayAtMost, group } = costOf([61, 31])
   const [one, both] = [group?.oneDue.gasPerWrite ?? 0, group?.allDue.gasPerWrite ?? 0]
   expect(Number(weiPerMonthAtLeast)).toBe(30 * 24 * (one + both))
   expect(Number(weiPerDayAtMost)).toBe(RUNS_PER_DAY * both)

@@ -15,7 +15,7 @@ describe('a gap in the history', () => {
     const { history, minutes, own, noted, market } = await run(feedWorkflow(), historyOf(values))
     expect(history.gaps).toEqual([{ fromMs: START_MS + 10 * MINUTE_MS, toMs: START_MS + 130 * MINUTE_MS }])
     expect(minutes).toEqual([0, 130])
-    expect(own).toMatchObject({ longestSilenceMs: 60 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
+    expect(own).toMatchObject({ longestSilenceMs: 59 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
     expect(market.values).toEqual(values)
     expect(noted).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
     expect(noted).toContain('the feed would have been about 33.33\u00a0% from the market at 2026-11-02 02:10 UTC.')
@@ -57,13 +57,13 @@ describe('the monthly estimate', () => {
   }
 
   test.each([
-    ['half of the minutes', (at: number) => isKept(at, 0.5), HOUR_MS, 720],
-    ['the nights', isOpen, HOUR_MS, 720],
+    ['half of the minutes', (at: number) => isKept(at, 0.5), HOUR_MS, 732],
+    ['the nights', isOpen, HOUR_MS, 732],
     ['the nights', isOpen, 24 * HOUR_MS, 30],
   ])('of a flat price without %s follows the heartbeat', async (_, isThere, heartbeatMs, writes) => {
     const values = minutesOf(4, (at) => (isThere(at) ? 100 : null))
     const found = await estimate(values, '1', heartbeatMs)
-    expect(found.silenceMs).toBe(heartbeatMs)
+    expect(found.silenceMs).toBe(heartbeatMs - MINUTE_MS)
     expect(Math.abs(found.writes - writes)).toBeLessThanOrEqual(1)
   })
 
@@ -88,7 +88,7 @@ describe('the monthly estimate', () => {
       '1',
       24 * HOUR_MS,
     )
-    expect(silenceMs).toBe(24 * HOUR_MS)
+    expect(silenceMs).toBe(24 * HOUR_MS - MINUTE_MS)
     expect(Math.abs(writes - 31)).toBeLessThanOrEqual(3)
   })
 
@@ -99,7 +99,7 @@ describe('the monthly estimate', () => {
     test('does not repeat one jump in each of many short gaps without a move', async () => {
       const values = minutesOf(30, (at) => (at > 0 && at % 120 === 0 ? null : at < 30 ? 100 : 110))
       const { own, noted } = await run(graph, historyOf(values), grid)
-      expect(own?.perMonth.feed).toBe(31)
+      expect(own?.perMonth.feed).toBe(33)
       expect(noted).toContain('rough guess')
     })
 

@@ -30,7 +30,7 @@ test('prints each setting of a feed with its cost, and the gaps of the history',
   const prices = ['--gas-price', '2', '--coin-usd', '3000']
   const { code, text } = await phat(FEED, '--history', history, '--deviation', '0.5,5%', '--heartbeat', '1h', ...prices)
   expect(code).toBe(EXIT.ok)
-  expect(text).toMatch(/^\* +0.5 % +1 h +3 +2.58 % .* 26,382 writes, 2.22 B gas, \$13,327$/m)
+  expect(text).toMatch(/^\* +0.5 % +1 h +3 +2.58 % .* 26,377 writes, 2.22 B gas, \$13,325$/m)
   expect(text).toMatch(/^ +5 % +1 h +1 +3.23 % /m)
   expect(text).toContain('Gaps in the history (UTC):\n  2026-11-02 10:02 to 2026-11-02 10:03')
 })
