@@ -38,6 +38,7 @@ export default defineBrick({
   check: ({ config, inputs }) => checkTypes(config, inputs),
   data: {
     products: ({ to }) => (to === 'inverse' ? [{ factors: [['value', -1]], isScaled: false }] : undefined),
+    followsEachInput: () => true,
     decimalShift: ({ to, decimals = 0 }) => {
       if (to === 'to-raw') return { places: decimals, without: { path: 'to', value: 'scale' } }
       return to === 'rate' || to === 'inverse' || to === 'from-raw' ? undefined : { places: 0 }

@@ -154,6 +154,8 @@ export const formulaAt = (version: number, expression: string) =>
         const compiled = tryCompile(expression, inputs)
         return compiled instanceof Fault ? undefined : compiled.products
       },
+      // Only plain arithmetic counts, because a condition or another function may compare the inputs.
+      followsEachInput: ({ expression }) => !/[?<>=]|\b(?!(?:round|floor|ceil|pow|sqrt|sum|mean)\b)\w+\s*\(/.test(expression),
     },
     summaryPhrase: ({ expression }) => `compute ${expression}`,
     editor: {

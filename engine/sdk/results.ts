@@ -136,6 +136,27 @@ export interface StressResult {
   incomplete: boolean
   /** True if a written value depends on a single source, so that a plausible wrong number cannot be detected. */
   oneSource: boolean
+  /** The providers and chains that can each move a written value alone. */
+  decidingSources?: string[]
+  /** How each write responds to real moves, after a normal value was written. They do not affect `verdict`. */
+  events?: {
+    /** A fall of 85 %, a tenfold rise, or a fall of 10 to 20 % depending on the source. */
+    event: 'crash' | 'rally' | 'depeg'
+    /** The sources that show the event, and how many independent providers they have. */
+    sources: string[]
+    providers: number
+    /** The source that was down. */
+    lost?: string
+    /** The brick that writes. */
+    node: string
+    /** `followed` is written by the first run, and `late` within `delayMs` of it. `held` waits for a release. */
+    outcome: 'followed' | 'late' | 'held' | 'missed'
+    /** What the chain holds in the end. */
+    value: string
+    delayMs?: number
+    /** The brick that blocks or delays the value, and what to do. */
+    cause?: { node: string; reason: string; remedy: string }
+  }[]
   /** What the test could not cover. */
   notes: string[]
   /** The errors of a workflow that does not compile. */

@@ -3,16 +3,25 @@ import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
-import { describeFinding, type FindingGroup, type Guard, groupFindings, NO_GUARD_ADVICE, type StressResult } from '@/engine/core'
+import {
+  describeDecidingSources,
+  describeFinding,
+  type FindingGroup,
+  type Guard,
+  groupFindings,
+  NO_GUARD_ADVICE,
+  type StressResult,
+} from '@/engine/core'
 import { stressTexts as texts } from './texts'
+import { TrueEvents } from './true-events'
 
 /** The findings that a group shows until it is expanded. */
 const COLLAPSED_ROWS = 4
 
-/** The counts of the three outcomes, the findings grouped by their guard, and what the test did not cover. */
+/** The counts of the three outcomes, the findings grouped by their guard, the true events, and what the test did not cover. */
 export function StressReport({ result, onGuard }: { result: StressResult; onGuard: (guard: Guard) => void }) {
-  const { tried, same, refused, reached, oneSource, notes } = result
-  const remarks = [...(oneSource ? [texts.oneSourceRisk] : []), ...notes]
+  const { tried, same, refused, reached, events, decidingSources, notes } = result
+  const remarks = [...(decidingSources.length > 0 ? [describeDecidingSources(decidingSources)] : []), ...notes]
   return (
     <>
       {tried > 0 && (
@@ -25,6 +34,7 @@ export function StressReport({ result, onGuard }: { result: StressResult; onGuar
       {groupFindings(reached).map((group) => (
         <Group key={JSON.stringify(group.guard ?? null)} {...group} onGuard={onGuard} />
       ))}
+      <TrueEvents events={events} />
       {remarks.length > 0 && (
         <ul className="flex flex-col gap-1 break-words text-ink-2 text-xs">
           {remarks.map((remark) => (

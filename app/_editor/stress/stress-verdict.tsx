@@ -10,6 +10,7 @@ const TONES: Record<StressResult['verdict'], Tone> = { safe: 'ok', reached: 'bad
 export function StressVerdict({ test }: { test: StressState }) {
   if (test.state === 'running') return <ToneText tone="run">{stressTexts.running}</ToneText>
   if (test.state === 'failed') return <ToneText tone="warn">{`${stressTexts.failed}. ${test.problem.detail}`}</ToneText>
-  const { verdict, incomplete, summary } = test.result
-  return <ToneText tone={verdict === 'safe' && incomplete ? 'warn' : TONES[verdict]}>{summary}</ToneText>
+  const { verdict, incomplete, summary, events } = test.result
+  const hasDoubts = incomplete || events.some(({ outcome }) => outcome === 'missed' || outcome === 'held')
+  return <ToneText tone={verdict === 'safe' && hasDoubts ? 'warn' : TONES[verdict]}>{summary}</ToneText>
 }

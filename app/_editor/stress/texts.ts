@@ -2,7 +2,7 @@
 export const stressTexts = {
   title: 'Stress test',
   intro:
-    'Corrupts the responses of one run, and shows which would reach the chain. Sources are requested once; nothing is written and no message is sent.',
+    'Shows which corrupted responses would reach the chain, and which true events would not. Sources are requested once; nothing is written and no message is sent.',
   run: 'Run stress test',
   running: 'Testing corrupted responses…',
   failed: 'The stress test could not run',
@@ -19,5 +19,5 @@ export const stressTexts = {
   undo: 'Undo',
   again: 'Run again',
   help: 'How cases are judged',
-  oneSourceRisk: 'A written value depends on one source, so a plausible wrong number cannot be detected.',
+  events: 'Crash, rally and depeg',
 } as const

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { type Deployment, deploymentSchema } from '@/app/_schemas'
 import { listUnguardedSources } from '@/engine/analysis/consequences'
-import { addressOf, dependsOnOneSource, readBundle, usesDemoData } from '@/engine/core'
+import { addressOf, readBundle, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { viewDeployment } from '../deployments/deployments'
@@ -10,6 +10,7 @@ import { isThrowawayKey } from '../owners/key-origin'
 import { withTerms } from '../queries/deployment-rows'
 import { checkGrants } from '../safe-grants/check-grants'
 import { readChecklistChain } from './read-chain'
+import { readSourceTrial } from './source-trial'
 
 /** Gathers what a deployment’s checklist depends on. Returns undefined if it has none. @throws {Fault} `deployment_unknown`. */
 export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | undefined> {
@@ -17,15 +18,17 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
   const [version] = deployment.versions
   if (!deployment.hasChecklist || !version) return undefined
   const { terms } = withTerms(version.signed.act, id)
-  const { content } = readBundle(deployment.bundle)
+  const bundle = readBundle(deployment.bundle)
+  const { content } = bundle
   const chainIds = [...deployment.chains, ...(deployment.substrateChains ?? [])].filter((chain) => !isEmbeddedChain(chain))
-  const [chains, isThrowaway, approvers, channel, safeguards, safeFindings] = await Promise.all([
+  const [chains, isThrowaway, approvers, channel, safeguards, safeFindings, trial] = await Promise.all([
     Promise.all(chainIds.map((chain) => readChecklistChain(chain, deployment, terms))),
     isThrowawayKey(deployment.owner),
     readApprovers(deployment),
     readChannel(deployment),
     installation().safeguards(),
     deployment.usesSafe && readSafeFindings(id),
+    readSourceTrial(id, version.n, bundle),
   ])
   return {
     ...{ ...safeguards, chains, approvers, channel, safeFindings },
@@ -38,7 +41,7 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
       lost: deployment.health.lostSources?.length ?? 0,
       unguarded: listUnguardedSources(content).map(({ name }) => name),
       isDemo: usesDemoData(content, catalogue) || content.permissions.chainsRead.some(isEmbeddedChain),
-      isSingle: dependsOnOneSource(content, catalogue),
+      trial,
       trustsGateway: content.permissions.gatewayTrust,
     },
   }

@@ -1,4 +1,5 @@
 // The program of a job process, built into dist/job.js. app/_server/jobs/ starts it and sends it work.
+import { performSourceTrial } from '../checklist/source-trial-job'
 import { performDryRun, performFindPast, performMaskReply, performTryBrick } from '../dry-runs/dry-run-jobs'
 import { installation, limitToOneConnection } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
@@ -33,6 +34,9 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
     case 'rehearsal':
       await loadChains()
       return asReply(await performRehearsal(job))
+    case 'sourceTrial':
+      await loadChains()
+      return asReply(await performSourceTrial(job))
     case 'offenceProof': {
       await loadChains()
       const proof = await installation().offenceProof(job.run, job.worker, job.level)

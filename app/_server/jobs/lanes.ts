@@ -4,7 +4,7 @@ import { serverBusy } from './faults'
  * How many jobs of each lane run at once. Lanes are separate so that a webhook’s answer never waits for a dry run, a large download or the
  * anonymous visitors of a status page.
  */
-export const CONCURRENCY = { dryRun: 4, download: 2, interactive: 2, rehearsal: 2, statusPage: 1 }
+export const CONCURRENCY = { dryRun: 4, download: 2, interactive: 2, rehearsal: 2, sourceTrial: 1, statusPage: 1 }
 export const MAX_QUEUED = 256
 
 export type Lane = keyof typeof CONCURRENCY

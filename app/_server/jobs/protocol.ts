@@ -13,6 +13,7 @@ export type Job =
   | { name: 'run'; run: Hex; withTraces: boolean; callerHeaders: [string, string][] }
   | { name: 'evidence'; run: Hex }
   | { name: 'rehearsal'; deployment: Hex; body: Call<'rehearseUpgrade'>['body'] }
+  | { name: 'sourceTrial'; run: Hex }
   | { name: 'offenceProof'; run: Hex; worker: number; level: 3 | 4 }
   | { name: 'webhookAnswer'; run: Hex }
 

@@ -20,6 +20,8 @@ export interface DataTraits<Config> {
   decimalShift?(config: Config): { places: number; without?: { path: string; value: string } } | undefined
   /** For bricks that calculate: the products that the result adds up or chooses from, or undefined if it is computed in another way. */
   products?(config: Config): readonly Product[] | undefined
+  /** Whether each input can change the result whatever the others are, as in a product. Their sources then do not check each other. */
+  followsEachInput?(config: Config): boolean
   /** For bricks that gather inputs into a list and leave out the failed ones: the length of the complete list. */
   fullListLength?(config: Config): number | undefined
   /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */

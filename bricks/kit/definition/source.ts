@@ -28,6 +28,8 @@ export interface SourceTraits<Config> {
     group?: string | undefined
     /** How many sources of its group are needed, if that differs from `redundancy`. */
     minSources?: number
+    /** The currency that the source quotes in. A `group` that starts with it is its conversion rate. */
+    quote?: string
     isConfirmed?: boolean
     read?(body: Json): unknown
   }[]

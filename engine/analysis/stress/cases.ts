@@ -5,6 +5,7 @@ import { listDefects } from './defects/page-defects'
 import { readNumbers, valueFields } from './defects/records'
 import { stoppedSeries } from './defects/stopped-series'
 import { tableDefects } from './defects/table-defects'
+import { type Level, movedBodies } from './moves/levels'
 import type { ProbedReply } from './probe'
 import { applyEdits, contains, emptying, type Field, removal, type TextEdit } from './reply/layout'
 import { numberIn } from './reply/numbers'
@@ -16,6 +17,7 @@ export interface Target {
   source: StressSource
   replies: ProbedReply[]
   readers: readonly ConfirmedReader[]
+  levels: readonly Level[]
 }
 
 /** Whether only final results are read from a source, so that its age does not matter. */
@@ -49,6 +51,7 @@ export function casesOf(target: Target): Case[] {
   const withOldNumbers: Case['withOldNumbers'] = (change) => agedBodies(target, (reply) => changeNumbers(valueFields(reply), change))
   if (!isFinal(target) && replies.some(({ times }) => times.length > 0))
     cases.push({ target, corruption: 'weeks old', bodies: () => agedBodies(target), withOldNumbers })
+  cases.push(...bookCases(target, '× 1000', 1000), ...bookCases(target, '÷ 1000', 0.001))
   for (const reply of replies) {
     const { key, body, layout, fields, lists } = reply
     const position = source.requests.findIndex((recorded) => recorded.key === key) + 1
@@ -95,17 +98,25 @@ export function casesOf(target: Target): Case[] {
   return cases
 }
 
+/** A price that moves alone is refused for being outside its own book, so these cases move both. */
+const bookCases = (target: Target, corruption: Corruption, factor: number): Case[] =>
+  target.levels
+    .filter(({ book }) => book.length > 0)
+    .map((level) => ({ target, corruption, field: `${level.path}, with its book`, bodies: () => movedBodies([level], factor) }))
+
 /** A wrong number that a proposed range (a factor of 5) allows, and that even a wide comparison (a factor of 2) refuses. */
 export const PLAUSIBLE: Corruption = '× 3'
 
 /** Returns the cases in which a source gives a wrong number that its range is likely to allow. */
-export const plausibleCasesOf = (target: Target): Case[] =>
-  target.replies.flatMap((reply) =>
+export const plausibleCasesOf = (target: Target): Case[] => [
+  ...bookCases(target, PLAUSIBLE, 3),
+  ...target.replies.flatMap((reply) =>
     readNumbers(reply).map((field) => {
       const edits = changeNumbers([field], (value) => multiply(value, readDecimal('3')))
       return { target, corruption: PLAUSIBLE, field: field.path, bodies: () => new Map([[reply.key, applyEdits(reply.body, edits)]]) }
     }),
-  )
+  ),
+]
 
 const changeNumbers = (fields: readonly Field[], change: (value: Exact) => Exact): TextEdit[] =>
   fields.flatMap((field) => numberIn(field) ?? []).map(({ value, write }) => write(change(value)))

@@ -34,6 +34,9 @@ export function isInRange(run: Run, clean: Run, honest: readonly Run[]): boolean
   })
 }
 
+/** The numbers in a written value, approximately. */
+export const numbersOf = (value: string): number[] => (value.match(NUMBER) ?? []).map(Number)
+
 const splitNumbers = (text: string): { shape: string; numbers: Exact[] } => ({
   shape: text.replace(NUMBER, '#'),
   numbers: (text.match(NUMBER) ?? []).map(readDecimal),

@@ -1,6 +1,7 @@
 import { pathName } from '../../../bricks/kit/json/path-name'
 import { groupBy } from '../../protocol/agree/group-by'
 import { excerpt } from '../dry-run/excerpt'
+import { summarizeEvents } from './moves/describe-events'
 import type { Finding, Guard, StressResult } from './result'
 
 /** Findings that one guard stops, or those for which no guard was found. */
@@ -22,7 +23,12 @@ export const NO_GUARD_ADVICE =
   'No one-click guard stops these cases. Compare the value with an independent source, or check the response in a Script.'
 
 /** The outcome of a stress test in words. `untested` names what it did not cover. */
-export function summarizeStress({ verdict, tried, reached, reason }: Omit<StressResult, 'summary'>, untested: readonly string[]): string {
+export function summarizeStress(result: Omit<StressResult, 'summary'>, untested: readonly string[]): string {
+  const corruptions = summarizeCorruptions(result, untested)
+  return result.events.some(({ cause }) => cause) ? `${corruptions} ${summarizeEvents(result.events)}` : corruptions
+}
+
+function summarizeCorruptions({ verdict, tried, reached, reason }: Omit<StressResult, 'summary'>, untested: readonly string[]): string {
   if (verdict === 'no-sources') return 'The workflow reads no source, so there is no response to corrupt.'
   if (verdict === 'inconclusive') return `No result. ${reason ?? ''}`.trim()
   const gaps = untested.length > 0 ? ` Not tested: ${[...new Set(untested)].join(', ')}.` : ''

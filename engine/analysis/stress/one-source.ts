@@ -1,28 +1,71 @@
+import { hostOf } from '../../../bricks/kit'
+import { providerOf } from '../../../bricks/kit/sources/provider'
+import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
+import { groupBy } from '../../protocol/agree/group-by'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Compiled } from '../../workflow/compile/plan'
-import type { Catalogue } from '../../workflow/compile/resolve'
-import { sourcesOf } from '../dry-run/sources-of'
+import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
+
+type Planned = Pick<BundleContent | Compiled, 'plan'>
+
+/** The providers and chains that a step’s value comes from, and those of them that no other one has checked. */
+interface Origin {
+  all: string[]
+  unchecked: string[]
+}
 
 /**
- * Whether a value that the workflow writes to a chain depends on exactly one host, demo market or chain. Nothing can then tell a plausible
- * wrong number from the right one. The check is static and runs no brick.
+ * Whether one provider or chain decides a value that the workflow writes. Nothing can then tell a plausible wrong number from the right one.
  *
  * @example
  * const { compiled } = compile(graph, catalogue)
  * compiled && dependsOnOneSource(compiled, catalogue) // => true for HTTP fetch → JSON select → Median → Feed write
  */
-export function dependsOnOneSource({ plan }: Pick<BundleContent | Compiled, 'plan'>, catalogue: Catalogue): boolean {
-  const sources = sourcesOf({ plan }, catalogue)
-  const upstream = new Map<string, Set<string>>()
-  for (const { id, inputs } of plan.steps) {
-    const own = sources.filter(({ nodes }) => nodes.includes(id)).map(({ name }) => name)
-    upstream.set(id, new Set([...own, ...Object.values(inputs).flatMap(({ node }) => [...(upstream.get(node) ?? [])])]))
+export const dependsOnOneSource = (planned: Planned, catalogue: Catalogue): boolean => uncheckedProvidersOf(planned, catalogue).length > 0
+
+/**
+ * Returns the providers and chains that the wiring shows to decide a written value: an only source, a factor, or the first choice of a
+ * fallback. It runs no brick, so it assumes that a script compares its inputs. `findDecidingProviders` finds the rest by trial.
+ */
+export function uncheckedProvidersOf({ plan: { steps } }: Planned, catalogue: Catalogue): string[] {
+  const origins = new Map<string, Origin>()
+  for (const step of steps) {
+    const brick = findBrick(catalogue, step.brick, step.version)
+    const inputs = Object.keys(step.inputs)
+      .sort()
+      .flatMap((port) => origins.get(step.inputs[port]?.node ?? '') ?? [])
+    const parts = [originOf(step, catalogue), ...inputs].filter(({ all }) => all.length > 0)
+    const keepsAll = brick?.data?.followsEachInput?.(step.config) || (step.kind === 'settle' && !step.inputs.run)
+    const isFallback = brick?.source?.redundancy?.(step.config)?.minSources === 1
+    const unchecked = (isFallback ? parts.slice(0, 1) : parts)
+      .flatMap((part) => part.unchecked)
+      .filter((provider) => keepsAll || isFallback || parts.every((part) => part.unchecked.includes(provider)))
+    origins.set(step.id, { all: distinct(parts.flatMap(({ all }) => all)), unchecked: distinct(unchecked) })
   }
   // A brick that stops the run guards every write, although no wire leads from it to the write.
-  const stops = plan.steps.filter(({ brick, version }) => catalogue.get(`${brick}@${version}`)?.flow?.stopsRun)
-  const checks = stops.map(({ id }) => upstream.get(id) ?? new Set<string>())
-  return plan.steps.some(({ id, kind }) => {
-    const [only, ...others] = upstream.get(id) ?? []
-    return kind === 'settle' && only !== undefined && others.length === 0 && !checks.some((names) => names.size > 1 && names.has(only))
-  })
+  const stops = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.flow?.stopsRun)
+  const compared = stops
+    .map(({ id }) => origins.get(id)?.all ?? [])
+    .filter(({ length }) => length > 1)
+    .flat()
+  const written = steps.flatMap(({ id, kind }) => (kind === 'settle' ? (origins.get(id)?.unchecked ?? []) : []))
+  return distinct(written).filter((provider) => !compared.includes(provider))
 }
+
+/** Returns what a step itself requests before the agreement. */
+export function originOf({ brick: id, version, config, part }: Planned['plan']['steps'][number], catalogue: Catalogue): Origin {
+  const brick = part === 'head' ? findBrick(catalogue, id, version) : undefined
+  const { hosts = [], chainsRead = [] } = brick?.permissions?.(config) ?? {}
+  const endpoints = (brick?.source?.endpoints?.(config) ?? []).filter(({ url }) => tryParseUrl(url) && hosts.includes(hostOf(url)))
+  const urls = endpoints.length > 0 ? endpoints.map(({ url }) => url) : hosts.map((host) => `https://${host}`)
+  const all = distinct([...urls.map(providerOf), ...chainsRead])
+  const main = endpoints.filter(({ group }) => group === undefined)
+  const unchecked = [...groupBy(endpoints, ({ group }) => group)].flatMap(([group, members]) => {
+    const providers = distinct(members.map(({ url }) => providerOf(url)))
+    const affected = main.filter(({ quote }) => group === undefined || group.startsWith(`${quote}/`))
+    return providers.length === 1 && affected.length * 2 > main.length ? providers : []
+  })
+  return { all, unchecked: all.length === 1 ? all : unchecked }
+}
+
+const distinct = (names: readonly string[]): string[] => [...new Set(names)].sort()

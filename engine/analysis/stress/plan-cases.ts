@@ -1,6 +1,7 @@
 import { type Case, casesOf, plausibleCasesOf, type Target } from './cases'
 import type { ConfirmedReader } from './confirmed-readers'
 import type { Judge } from './judge'
+import { findLevels, type Level } from './moves/levels'
 import { dataReplies, type ProbedReply, probeReply } from './probe'
 import type { Run } from './runner'
 import type { Scenario, StressSource } from './sources'
@@ -37,14 +38,16 @@ export async function findTargets(
     const readers = readersOf(source)
     const hasConfirmedTime = readers.some(({ confirmed }) => confirmed.time)
     let replies: ProbedReply[] = []
+    let levels: Level[] = []
     // A fallback source is read only while another source is down, so each outage is tried until a field matters.
     for (const down of [[], ...sources.filter((other) => other !== source).map((other) => [other])]) {
       replies = []
       for (const recorded of chosen) replies.push(await probeReply(recorded, sources, down, attempt, { nowMs, hasConfirmedTime }))
+      levels = await findLevels(replies, (bodies) => run({ down, bodies }))
       if (budget < 0 || replies.some(({ fields }) => fields.length > 0)) break
     }
     limited ||= budget < 0
-    targets.push({ source, replies, readers })
+    targets.push({ source, replies, readers, levels })
   }
   return { targets, limited }
 }

@@ -49,6 +49,28 @@ export interface Finding {
   guard?: Guard
 }
 
+/** What really happens to a price: it falls by 85 %, rises tenfold, or falls by 10 to 20 % depending on the market. */
+export type TrueEvent = 'crash' | 'rally' | 'depeg'
+
+/** How one write responds to a true event, after a normal value was written. */
+export interface EventResult {
+  event: TrueEvent
+  /** The sources that show the event, and how many independent providers they have. */
+  sources: string[]
+  providers: number
+  /** The source that was down. */
+  lost?: string
+  /** The brick that writes. */
+  node: string
+  /** `followed` is written by the first run, and `late` within `delayMs` of it. `held` waits for a release. */
+  outcome: 'followed' | 'late' | 'held' | 'missed'
+  /** What the chain holds in the end. */
+  value: string
+  delayMs?: number
+  /** The brick that blocks or delays the value, and what to do. Absent if the event is followed. */
+  cause?: { node: string; reason: string; remedy: string }
+}
+
 /**
  * - `safe`: cases were tried, and none reaches the chain. It says nothing about what `incomplete` left out.
  * - `reached`: at least one case reaches the chain.
@@ -74,6 +96,10 @@ export interface StressResult {
   untested?: string[]
   /** True if a written value depends on a single source. */
   oneSource: boolean
+  /** The providers and chains that can each move a written value alone. */
+  decidingSources: string[]
+  /** The true events that were tried. They do not affect `verdict`. */
+  events: EventResult[]
   /** What the test could not cover, in full sentences. */
   notes: string[]
   /** Why the verdict is `inconclusive`. */

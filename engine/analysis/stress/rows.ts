@@ -75,7 +75,7 @@ export async function testRows(
 
   const results = tests.map(({ result }) => result)
   // Bricks outside the tables are in every cut, and their findings count once.
-  const reached = [...new Map(results.flatMap((result) => result.reached).map((finding) => [JSON.stringify(finding), finding])).values()]
+  const reached = distinct(results.flatMap((result) => result.reached))
   const sum = (count: 'same' | 'refused') => results.reduce((total, result) => total + result[count], 0)
   const [same, refused] = [sum('same'), sum('refused')]
   const { verdict, reason } = lead.result
@@ -85,6 +85,8 @@ export async function testRows(
     limited: leftOut.length > 0 || results.some(({ limited }) => limited),
     incomplete: gaps.length > 0,
     oneSource: results.some(({ oneSource }) => oneSource),
+    decidingSources: [...new Set(results.flatMap(({ decidingSources }) => decidingSources))],
+    events: distinct(results.flatMap(({ events }) => events)),
     notes: [...new Set(results.flatMap(({ notes }) => notes))],
   }
   if (reason === undefined) return { result, gaps, usedShare }
@@ -92,6 +94,8 @@ export async function testRows(
   if (reached.length === 0) return { result: { ...result, reason: note }, gaps, usedShare }
   return { result: { ...result, incomplete: true }, gaps: [{ subject: 'rows without a result', note }, ...gaps], usedShare }
 }
+
+const distinct = <T>(items: readonly T[]): T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()]
 
 function nameRows(keys: readonly string[]): string {
   const named = keys.slice(0, MAX_NAMED_ROWS).map((key) => `“${key}”`)

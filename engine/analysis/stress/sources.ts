@@ -1,4 +1,5 @@
 import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { providerOf } from '../../../bricks/kit/sources/provider'
 import { decodeUtf8 } from '../../../bricks/kit/standards/encoding/utf'
 import { bytesOfReply } from '../../../bricks/kit/storage/read-gateway'
 import { groupBy } from '../../protocol/agree/group-by'
@@ -23,6 +24,10 @@ export interface RecordedRequest {
 export interface StressSource {
   name: string
   nodes: string[]
+  /** Sources of one provider are not independent. */
+  provider: string
+  /** Set if the source gives another value than its brick’s main one, such as a conversion rate. */
+  group: string | undefined
   isChain: boolean
   /** True if the requests are the pages of one list. */
   isPaged: boolean
@@ -124,9 +129,9 @@ export function groupSources(replies: Replies, { bundle }: Runner, catalogue: Ca
     )
   for (const { id, brick, version, config } of bundle.content.plan.steps) {
     const stepRequests = [...replies.values()].filter((recorded) => recorded.nodes.includes(id) && !taken.has(recorded))
-    const hasSeveralSources = (findBrick(catalogue, brick, version)?.source?.endpoints?.(config).length ?? 0) > 1
+    const endpoints = findBrick(catalogue, brick, version)?.source?.endpoints?.(config) ?? []
     const groups = groupBy(stepRequests, (recorded) =>
-      hasSeveralSources ? keyOf(askers(recorded)[0]?.firstRequest ?? recorded.request) : '',
+      endpoints.length > 1 ? keyOf(askers(recorded)[0]?.firstRequest ?? recorded.request) : '',
     )
     for (const requests of groups.values()) {
       const url = requests[0]?.request.url
@@ -135,7 +140,18 @@ export function groupSources(replies: Replies, { bundle }: Runner, catalogue: Ca
       const entries = requests.slice(0, 1).flatMap(askers)
       const { pages, partialList } = entries[0]?.source.request ?? config
       const isPaged = (typeof pages === 'string' && pages !== 'one') || partialList === 'all'
-      sources.push({ name: url, nodes, isChain: chainOfUrl(url) !== undefined, isPaged, entries, requests })
+      const chain = chainOfUrl(url)
+      const { group } = endpoints.find((endpoint) => endpoint.url === url) ?? {}
+      sources.push({
+        name: url,
+        nodes,
+        provider: chain ?? providerOf(url),
+        group,
+        isChain: chain !== undefined,
+        isPaged,
+        entries,
+        requests,
+      })
     }
     for (const recorded of stepRequests) taken.add(recorded)
   }

@@ -13,9 +13,12 @@ import { summarizeStress } from './describe'
 import { findGaps, type Gap } from './gaps'
 import { comparisonFixesOf } from './guards/compare-sources'
 import { findGuards } from './guards/find-guards'
+import { upgradeOf } from './guards/upgrade'
 import { createJudge, type Outcome } from './judge'
 import { entriesOf } from './listed-sources'
-import { dependsOnOneSource } from './one-source'
+import { findDecidingProviders } from './moves/deciding-sources'
+import { tryTrueEvents } from './moves/true-events'
+import { uncheckedProvidersOf } from './one-source'
 import { caseLimit, findTargets, MIN_ROW_CASES, planCases } from './plan-cases'
 import type { Finding, StressResult, StressVerdict } from './result'
 import { cutRows, type GraphTest, testRows } from './rows'
@@ -36,8 +39,8 @@ export interface StressInput {
 }
 
 /**
- * Runs a workflow once, then corrupts the replies of that run and reports which corruptions reach the chain. Equal replies give an equal
- * result.
+ * Runs a workflow once, then corrupts the replies of that run and reports which corruptions reach the chain, and which true events
+ * do not. Equal replies give an equal result.
  * @throws {Fault} `given_unfit` if the trigger’s pinned values do not fit it.
  *
  * @example
@@ -57,7 +60,20 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
 }
 
 const withoutCases = (verdict: StressVerdict, more: Partial<GraphTest['result']> = {}): GraphTest => ({
-  result: { verdict, tried: 0, same: 0, refused: 0, reached: [], limited: false, incomplete: false, oneSource: false, notes: [], ...more },
+  result: {
+    verdict,
+    tried: 0,
+    same: 0,
+    refused: 0,
+    reached: [],
+    limited: false,
+    incomplete: false,
+    oneSource: false,
+    decidingSources: [],
+    events: [],
+    notes: [],
+    ...more,
+  },
   gaps: [],
   usedShare: 0,
 })
@@ -75,10 +91,11 @@ async function testGraph(
     return withoutCases('inconclusive', { reason: 'The workflow does not compile.', diagnostics: errors })
   }
   const { catalogue, nowMs } = stressContext
-  const oneSource = dependsOnOneSource(compiled, catalogue)
+  const unchecked = uncheckedProvidersOf(compiled, catalogue)
   const runner = createRunner(graph, compiled, stressContext)
   const { run: clean, replies } = await recordReplies(runner, send)
-  if (clean.failure !== undefined) return withoutCases('inconclusive', { oneSource, reason: `The clean run fails. ${clean.failure}` })
+  if (clean.failure !== undefined)
+    return withoutCases('inconclusive', { ...decidedBy(unchecked), reason: `The clean run fails. ${clean.failure}` })
   const { hosts, chainsRead } = compiled.permissions
   const hasSources = compiled.plan.steps.some(({ kind }) => kind === 'observe') && hosts.length + chainsRead.length > 0
   if (replies.size === 0 && !hasSources) return withoutCases('no-sources')
@@ -108,6 +125,9 @@ async function testGraph(
     }
   }
 
+  // Rows share their settings, so one lost source is enough after the first row.
+  const events = await tryTrueEvents(runner, replies, targets, share < 1 ? { maxLost: 1 } : {})
+  const deciding = decidedBy(await findDecidingProviders(runner, replies, targets, unchecked))
   const expansion = expandGraph(graph)
   const guards = await findGuards([...findings.keys()], {
     graph: expansion.graph,
@@ -118,6 +138,7 @@ async function testGraph(
     replies,
     clean,
     targets,
+    events,
     limit,
   })
   const reached = [...findings].map(([testCase, finding]): Finding => {
@@ -129,14 +150,22 @@ async function testGraph(
   const gaps = findGaps({ sources, targets, entries, limit: limited ? fullLimit : undefined, unrecorded, nowMs })
   const notes = warningsOf(clean)
   for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
-    notes.push(`${step.id} compared each case with the clean run’s value. It does not check a deployment’s first value.`)
+    notes.push(`${step.id} compared each case with the clean run’s value. Its max jump does not check a deployment’s first value.`)
+  if (events.length === 0 && runner.bundle.content.settlements.some(({ feed }) => feed))
+    notes.push('No crash, rally or depeg was tried, because the test found no written number that follows the sources.')
+  const unguarded = [...findings.keys()].filter((testCase) => !guards.has(testCase)).flatMap(({ target }) => target.source.nodes)
+  for (const node of expansion.graph.nodes)
+    if (unguarded.includes(node.id) && upgradeOf(node, catalogue))
+      notes.push(`${node.id} has a newer version, which may request sources that were not recorded. Upgrade it, and test again.`)
   if (expansion.instances.size > 0 && reached.some(({ guard }) => !guard))
     notes.push('Guards inside custom bricks were not tried. Unpack a custom brick to get them.')
-  const result = { ...counts, reached, limited, incomplete: gaps.length > 0, oneSource, notes }
+  const result = { ...counts, reached, limited, incomplete: gaps.length > 0, ...deciding, events, notes }
   const reason = reached.length > 0 ? undefined : whyInconclusive(clean, targets, gaps)
   const verdict = reached.length > 0 ? 'reached' : reason === undefined ? 'safe' : 'inconclusive'
   return { result: { verdict, ...result, ...(reason !== undefined && { reason }) }, gaps, usedShare: counts.tried / fullLimit }
 }
+
+const decidedBy = (providers: readonly string[]) => ({ oneSource: providers.length > 0, decidingSources: providers.toSorted() })
 
 const warningsOf = ({ traces }: Run): string[] =>
   Object.entries(traces).flatMap(([node, { reason = '' }]) => {

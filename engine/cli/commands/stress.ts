@@ -3,6 +3,7 @@ import { withPastTriggerInput } from '../../analysis/dry-run/look-back'
 import { withPinsOf } from '../../analysis/dry-run/overrides'
 import { describeFinding, groupFindings, NO_GUARD_ADVICE } from '../../analysis/stress/describe'
 import { GUARD_BRICKS } from '../../analysis/stress/guards/candidate'
+import { describeDecidingSources, groupEvents, summarizeEvents } from '../../analysis/stress/moves/describe-events'
 import type { StressResult } from '../../analysis/stress/result'
 import { type StressInput, stressTest } from '../../analysis/stress/stress-test'
 import { loadCatalogue } from '../../host/start/load-catalogue'
@@ -29,12 +30,13 @@ null, empty list, item dropped, zero, negative, × 1000, ÷ 1000, weeks old, err
 Tables, XML and paged responses get these too: stopped
 series, fill value, decimal mark, wrong row width, total row, item on two pages, page skipped, count below total, truncated.
 Each case has one of three outcomes: the result stays the same, the run is refused, or a wrong value reaches the chain. The first line of the output also says what was not tested.
+It then tries true events, which should reach the chain: a crash, a rally, and a depeg with the sources apart, each also with one source lost. It names the brick that blocks, holds or delays one. True events do not change the exit code.
 Only the first run uses the network. Nothing is written, and no message is sent.
 --http-replay  take the first run’s responses from recorded exchanges, as in “phat dry-run”
 --past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
 --no-pins      ignore the trigger’s pinned outputs. Pinned outputs of other bricks are always ignored
 --strict       also exit with 3 if the test is incomplete, for example because a source did not respond
---json         print {verdict, summary, incomplete, tried, same, refused, reached: [{source, corruption, value, …}], …}
+--json         print {verdict, summary, incomplete, tried, same, refused, reached: [{source, corruption, value, …}], events: [{event, outcome, …}], …}
 PHAT_SECRET_NAME in the environment is the value of {secret:NAME}.
 Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow does not compile. 3: the test has no result. Either the first run failed, wrote nothing or read no field, or the date in a response cannot be read.`,
   async run(args) {
@@ -82,7 +84,7 @@ Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the workflow 
 const MAX_LISTED = 12
 
 function printResult(result: StressResult): void {
-  const { tried, same, refused, reached, oneSource, notes, diagnostics = [] } = result
+  const { tried, same, refused, reached, events, decidingSources, notes, diagnostics = [] } = result
   for (const diagnostic of diagnostics) console.error(formatDiagnostic(diagnostic))
   console.log(oneLine(result.summary))
   if (tried > 0) console.log(`same result ${same}, refused ${refused}, reaches the chain ${reached.length}`)
@@ -94,9 +96,11 @@ function printResult(result: StressResult): void {
     }
     if (findings.length > MAX_LISTED) console.log(`  and ${findings.length - MAX_LISTED} more, which --json lists`)
   }
-  const remarks = [
-    ...(oneSource ? ['A written value depends on one source, so a plausible wrong number cannot be detected.'] : []),
-    ...notes,
-  ]
+  if (events.length > 0) console.log(`\nCrash, rally and depeg: ${summarizeEvents(events)}`)
+  for (const { title, remedy, rows } of groupEvents(events)) {
+    console.log(oneLine(`${title}. ${remedy}`))
+    for (const { event, effect, reason } of rows) console.log(`  ${event}  ${oneLine(effect)}\n         ${oneLine(reason)}`)
+  }
+  const remarks = [...(decidingSources.length > 0 ? [describeDecidingSources(decidingSources)] : []), ...notes]
   if (remarks.length > 0) console.log(`\n${remarks.map(oneLine).join('\n')}`)
 }

@@ -95,7 +95,7 @@ export function registerRunTools(server: McpServer, installation: Installation |
     'stress',
     {
       description:
-        'Corrupts the responses of one run in many ways, and reports which wrong values would reach the chain, each with a guard. Report its “summary”: “safe” does not cover what an incomplete test left out.',
+        'Corrupts the responses of one run in many ways, and reports which wrong values would reach the chain, each with a guard. “events” says whether a real crash, rally or depeg would be written. Report its “summary”: “safe” does not cover what an incomplete test left out.',
       inputSchema: z.strictObject({ workflow: workflowInput, ...sources }),
       annotations,
     },

@@ -14,7 +14,17 @@ import { givenOf, withSources } from './sources'
 export async function stressWorkflow(source: WorkflowSource, options: RunOptions): Promise<StressResult> {
   const parsed = readWorkflow(source)
   if (!parsed.ok) {
-    const untested = { tried: 0, same: 0, refused: 0, reached: [], incomplete: false, oneSource: false, notes: [] }
+    const untested = {
+      tried: 0,
+      same: 0,
+      refused: 0,
+      reached: [],
+      incomplete: false,
+      oneSource: false,
+      decidingSources: [],
+      events: [],
+      notes: [],
+    }
     const reason = 'The workflow does not compile.'
     return { verdict: 'inconclusive', summary: `No result. ${reason}`, reason, ...untested, diagnostics: withoutFixes(parsed.diagnostics) }
   }

@@ -1,14 +1,14 @@
 'use client'
 import { useState } from 'react'
 import type { Tone } from '@/app/_ui/display/badge'
-import type { Graph } from '@/engine/core'
+import { type Graph, groupEvents } from '@/engine/core'
 import { stressTexts } from '../../stress/texts'
 import { type StressState, useStressTest } from '../../stress/use-stress-test'
 import { Check, CheckNote } from './check'
 import { checkTexts as texts } from './texts'
 import { unsafeMethodOf } from './unsafe-method'
 
-const TONES = { safe: 'ok', reached: 'warn', inconclusive: 'warn', incomplete: 'neutral', 'no-sources': 'neutral' } as const
+const TONES = { safe: 'ok', reached: 'warn', missed: 'warn', inconclusive: 'warn', incomplete: 'neutral', 'no-sources': 'neutral' } as const
 
 /** The sheet’s stress test. `test` is undefined while it waits for `start`, because the workflow uses `unsafeMethod`. */
 export type StressControl = { test: StressState } | { test?: undefined; unsafeMethod: string; start: () => void }
@@ -43,7 +43,7 @@ interface StressStatus {
   tone: Tone
   status: string
   sentence?: string
-  /** What was left out. A missing result has a note only if its reason cannot be opened. */
+  /** Which true events are not followed, and what was left out. A missing result has a note only if its reason cannot be opened. */
   note?: string | undefined
 }
 
@@ -54,11 +54,16 @@ export function describeStress(test: StressState, canOpen: boolean): StressStatu
     const sentence = `${stressTexts.failed}. ${test.problem.detail}`
     return { tone: 'warn', status: texts.stressIs.inconclusive, sentence, note: canOpen ? undefined : sentence }
   }
-  const { verdict, incomplete, summary, untested } = test.result
-  const outcome = verdict === 'safe' && incomplete ? 'incomplete' : verdict
+  const { verdict, incomplete, summary, untested, events } = test.result
+  // Holding what only one provider shows is the intended guard, so it gets a note and no warning.
+  const isMissing = events.some(({ outcome, providers }) => outcome === 'missed' || (outcome === 'held' && providers > 1))
+  const outcome = verdict !== 'safe' ? verdict : isMissing ? 'missed' : incomplete ? 'incomplete' : verdict
   const notes: Partial<Record<typeof outcome, string | undefined>> = {
     incomplete: untested && texts.untested(untested),
+    missed: untested && texts.untested(untested),
     inconclusive: canOpen ? undefined : summary,
   }
-  return { tone: TONES[outcome], status: texts.stressIs[outcome], sentence: summary, note: notes[outcome] }
+  const [first] = groupEvents(events)
+  const note = [first && `${first.rows[0]?.effect} ${first.title}. ${first.remedy}`, notes[outcome]].filter(Boolean).join(' ')
+  return { tone: TONES[outcome], status: texts.stressIs[outcome], sentence: summary, note: note || undefined }
 }

@@ -25,6 +25,7 @@ export const checkTexts = {
   stressIs: {
     safe: 'passed',
     reached: 'bad data gets through',
+    missed: 'misses true events',
     inconclusive: 'no result',
     'no-sources': 'no sources',
     incomplete: 'no findings',

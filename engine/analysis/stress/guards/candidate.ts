@@ -6,12 +6,12 @@ import type { Graph, Wire } from '../../../workflow/graph/graph'
 import { roundToTwoDigits } from '../../../workflow/source/propose-guards'
 import type { Target } from '../cases'
 import { downstreamOf } from '../confirmed-readers'
-import type { Guard } from '../result'
+import type { EventResult, Guard } from '../result'
 import type { Run, StressContext } from '../runner'
 import type { Replies } from '../sources'
 
 /** The bricks that guards add. A caller that loads bricks on demand loads these together with the workflow’s own. */
-export const GUARD_BRICKS = ['bound', 'max-age', 'formula', 'condition', 'stop', 'sources'] as const
+export const GUARD_BRICKS = ['bound', 'jump-limit', 'max-age', 'formula', 'condition', 'stop', 'sources'] as const
 
 /** What a stress test knows about a workflow when it looks for guards. */
 export interface GuardContext {
@@ -24,6 +24,7 @@ export interface GuardContext {
   replies: Replies
   clean: Run
   targets: readonly Target[]
+  events: readonly EventResult[]
   limit: number
 }
 

@@ -7,12 +7,14 @@ import { proposeAwaitedRange, proposeRange } from '../../../workflow/source/prop
 import { type Case, PLAUSIBLE, type Target } from '../cases'
 import { isEqual, isInRange } from '../compare'
 import { createJudge, type Judge } from '../judge'
-import type { Guard } from '../result'
+import { tryTrueEvents } from '../moves/true-events'
+import type { EventResult, Guard } from '../result'
 import { createRunner } from '../runner'
 import { replay, type Scenario } from '../sources'
 import { type Candidate, type GuardContext, insertion, rangeAround, wiresAfter } from './candidate'
 import { comparisonCandidates } from './compare-sources'
 import { confirmedTimeCandidates } from './confirmed-time'
+import { holdCandidates } from './hold'
 import { listedAgeCandidates, listedRangeCandidates } from './listed-source'
 import { maxAgeCandidates } from './max-age'
 import { rowTimeCandidates } from './row-time'
@@ -38,6 +40,7 @@ const TIERS: { appliesTo(testCase: Case): boolean; candidates(target: Target, co
   { appliesTo: allowsAgeGuard, candidates: confirmedTimeCandidates },
   { appliesTo: allowsAgeGuard, candidates: maxAgeCandidates },
   { appliesTo: allowsAgeGuard, candidates: rowTimeCandidates },
+  { appliesTo: allowsRange, candidates: holdCandidates },
   { appliesTo: allowsRange, candidates: (target, context) => boundCandidates(target, context, '10') },
   { appliesTo: () => true, candidates: secondSourceCandidates },
   // Narrow limits also refuse real moves, so they are the last resort.
@@ -82,10 +85,10 @@ export async function findGuards(cases: readonly Case[], context: GuardContext):
 }
 
 /**
- * Returns the judge for the workflow with a candidate’s guard added, or undefined if the guard does not compile or changes the clean
- * result.
+ * Returns the judge for the workflow with a candidate’s guard added, or undefined if the guard does not compile, changes the clean
+ * result, or blocks a crash or a rally that several providers show.
  */
-async function judgeWith(candidate: Candidate, { stressContext, replies, clean, targets }: GuardContext) {
+async function judgeWith(candidate: Candidate, { stressContext, replies, clean, targets, events }: GuardContext) {
   const { graph, kind, honestNodes = [], refusesCleanRun } = candidate
   const { compiled } = compile(graph, stressContext.catalogue)
   if (!compiled) return undefined
@@ -99,8 +102,17 @@ async function judgeWith(candidate: Candidate, { stressContext, replies, clean, 
     return Object.values(guarded.traces).some(({ fault }) => fault?.code === 'stale_value') ? createJudge(run, clean, targets) : undefined
   // A newer version may leave out a doubtful source, which moves a median slightly.
   const isUnchanged = isEqual(guarded, clean) || (kind === 'upgrade' && isInRange(guarded, clean, []))
-  return guarded.failure === undefined && isUnchanged ? createJudge(run, guarded, targets) : undefined
+  if (guarded.failure !== undefined || !isUnchanged) return undefined
+  const required = events.filter((tried) => tried.event !== 'depeg' && tried.providers > 1 && isWritten(tried))
+  const after =
+    required.length > 0 && kind !== 'max-age' ? await tryTrueEvents(runner, replies, targets, { events: ['crash', 'rally'] }) : []
+  const freezes = after.some((tried) => !isWritten(tried) && required.some((before) => keyOf(before) === keyOf(tried)))
+  return freezes ? undefined : createJudge(run, guarded, targets)
 }
+
+const isWritten = ({ outcome }: EventResult): boolean => outcome === 'followed' || outcome === 'late'
+
+const keyOf = ({ event, node, sources }: EventResult): string => JSON.stringify([event, node, sources])
 
 /** Bounds for each number that comes from a source, with limits of `factor` below and above its clean value. */
 function boundCandidates(target: Target, context: GuardContext, factor: string): Candidate[] {

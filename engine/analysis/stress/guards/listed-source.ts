@@ -24,7 +24,10 @@ export const listedRangeCandidates = ({ source }: Target, context: GuardContext,
     const amount = context.clean.traces[entry.node]?.notes?.[entry.source.name]
     if (!isDecimal(amount) || amount === '0') return []
     const range = rangeAround(amount, factor)
-    return withGuards('bound', `a range from ${range.min} to ${range.max}`, entry, { range }, context)
+    // Sources that agree outrank a proposed range. A version without that setting fails the guard’s test.
+    return [{ proposedRange: range }, { range }].flatMap((guards) =>
+      withGuards('bound', `a range from ${range.min} to ${range.max}`, entry, guards, context),
+    )
   })
 
 function withGuards(kind: Guard['kind'], what: string, entry: Entry, guards: Guards, { graph }: GuardContext): Candidate[] {

@@ -13,7 +13,7 @@ const ready = {
   versionMs: 0,
   owner: { key: '0x0a', isThrowaway: false },
   chains: [chain],
-  sources: { count: 3, lost: 0, unguarded: [], isDemo: false, isSingle: false, trustsGateway: false },
+  sources: { count: 3, lost: 0, unguarded: [], isDemo: false, trial: { deciding: [], untried: [], state: 'tried' }, trustsGateway: false },
   operators: { count: 4, offline: [], pendingChains: [], hasCopies: true },
   approvers: { count: 3, threshold: 2, unconfirmed: [] },
   channel: { updatedMs: 5, sentMs: 5, problem: null },

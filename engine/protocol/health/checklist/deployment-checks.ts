@@ -51,7 +51,16 @@ export const checkSafe = ({ safeFindings = [] }: ChecklistFacts): Check => ({
   findings: safeFindings,
 })
 
-export function checkSources({ sources: { count, lost, unguarded, isDemo, isSingle, trustsGateway } }: ChecklistFacts): Check {
+const UNTRIED_REMEDIES = {
+  'no-run': 'The sources are tried with the responses of a successful run. Wait until this version has finished one.',
+  running: 'The sources are being tried. Read the checklist again in a minute.',
+  tried:
+    'The recorded run has no usable number from there. Wait for a later run, or run the stress test in the editor and waive this item.',
+  failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor and waive this item.',
+}
+
+export function checkSources({ sources: { count, lost, unguarded, isDemo, trial, trustsGateway } }: ChecklistFacts): Check {
+  const { deciding, untried, state, code } = trial
   const findings = [
     isDemo &&
       finding(
@@ -59,11 +68,18 @@ export function checkSources({ sources: { count, lost, unguarded, isDemo, isSing
         'It reads demo data or a local chain.',
         'In the editor, give each source a real URL or chain. In a Price oracle, switch off “Demo market”; your own URLs go under “More settings”. Then deploy a new version.',
       ),
-    isSingle &&
+    deciding.length > 0 &&
       finding(
         'single',
-        'A written value depends on one source, so a plausible wrong number goes unnoticed.',
-        'Add a source on another host in the editor, and deploy a new version.',
+        `A written value depends on one source: ${deciding.join(' or ')} can move it alone, so a plausible wrong number goes unnoticed.`,
+        'Upgrade outdated bricks, or compare it with sources of other providers, and deploy a new version. If it is the only source by nature, as for a vault’s rate, limit its growth with a Jump limit and waive this item.',
+        deciding.length - 1,
+      ),
+    untried.length > 0 &&
+      finding(
+        'untried',
+        `It is not known whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`,
+        UNTRIED_REMEDIES[state],
       ),
     unguarded.length > 0 &&
       finding(

@@ -13,6 +13,15 @@ export interface ChecklistChain {
   budgets: bigint[]
 }
 
+/** The providers and chains that can move a written value alone, and those that have not been tried. */
+interface SourceTrialFacts {
+  deciding: string[]
+  untried: string[]
+  state: 'no-run' | 'running' | 'tried' | 'failed'
+  /** The error code of a failed trial. */
+  code?: string
+}
+
 /** Everything that a deployment’s checklist depends on. Times are Unix ms. */
 export interface ChecklistFacts extends Safeguards {
   nowMs: number
@@ -24,7 +33,7 @@ export interface ChecklistFacts extends Safeguards {
   /** The findings about what Safes have granted. Absent if no job is in use or left over. */
   safeFindings?: Finding[] | undefined
   /** `unguarded` names the sources of numbers whose age and range nothing checks. */
-  sources: { count: number; lost: number; unguarded: string[]; isDemo: boolean; isSingle: boolean; trustsGateway: boolean }
+  sources: { count: number; lost: number; unguarded: string[]; isDemo: boolean; trial: SourceTrialFacts; trustsGateway: boolean }
   /** Null for simulated workers. `pendingChains` are not known to have the operators as their signers. */
   operators: { count: number; offline: string[]; pendingChains: string[]; hasCopies: boolean } | null
   approvers: { count: number; threshold: number; unconfirmed: string[] } | null

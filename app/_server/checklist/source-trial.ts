@@ -1,0 +1,72 @@
+import { setTimeout } from 'node:timers/promises'
+import * as z from 'zod'
+import { hexSchema } from '@/bricks/kit/chains/hex'
+import { type Bundle, beforeTrial } from '@/engine/core'
+import { type ChecklistFacts, createLruCache } from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { database } from '../database'
+import { problemOf } from '../http/problem'
+import { runJob } from '../jobs/run-job'
+
+type Trial = ChecklistFacts['sources']['trial']
+
+/** How long requests wait for a trial that has just started. Later ones get what is known so far. */
+const WAIT_MS = 15_000
+/** An incomplete trial is repeated with a newer run after a minute, and then with exponential backoff up to an hour. */
+const RETRY_MS = 60_000
+const MAX_RETRY_MS = 3_600_000
+
+const replySchema = z.object({ deciding: z.string().array(), untried: z.string().array() }).nullable()
+
+interface Entry {
+  trial: Trial
+  attempts: number
+  notBeforeMs: number
+  runId?: string
+  wait?: Promise<void>
+}
+
+const entries = createLruCache<Entry>(2_000)
+
+/** Returns which sources can move a version’s values alone. A complete trial is made once for each version and web process. */
+export async function readSourceTrial(deploymentId: string, version: number, bundle: Bundle): Promise<Trial> {
+  const entry = entries.once(`${deploymentId} ${version} ${bundle.id}`, () => ({
+    trial: { ...beforeTrial(bundle, catalogue), state: 'no-run' },
+    attempts: 0,
+    notBeforeMs: 0,
+  }))
+  const isDue = () => entry.trial.untried.length > 0 && Date.now() >= entry.notBeforeMs
+  const runId = isDue() ? await findRun(deploymentId, version, entry.attempts) : undefined
+  // Another request may have started a trial during the query.
+  if (runId !== undefined && isDue() && (runId !== entry.runId || entry.trial.state === 'failed'))
+    entry.wait = Promise.race([runTrial(entry, runId), setTimeout(WAIT_MS, undefined, { ref: false })])
+  await entry.wait
+  return entry.trial
+}
+
+/** The first attempt prefers a run that wrote, because a skipped one may have found its sources closed. */
+async function findRun(deploymentId: string, version: number, attempts: number): Promise<string | undefined> {
+  const newest = (...statuses: string[]) =>
+    database().run.findFirst({
+      where: { deploymentId, version, status: { in: statuses } },
+      orderBy: { number: 'desc' },
+      select: { id: true },
+    })
+  return ((attempts === 0 && (await newest('settled'))) || (await newest('settled', 'partly_settled', 'skipped')))?.id
+}
+
+async function runTrial(entry: Entry, runId: string): Promise<void> {
+  const known = entry.trial
+  entry.runId = runId
+  entry.notBeforeMs = Number.POSITIVE_INFINITY
+  entry.trial = { ...known, state: 'running' }
+  try {
+    const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
+    const found = replySchema.parse(await reply.json()) ?? known
+    const deciding = [...new Set([...known.deciding, ...found.deciding])].sort()
+    entry.trial = { deciding, untried: known.untried.filter((name) => found.untried.includes(name)), state: 'tried' }
+  } catch (error) {
+    entry.trial = { ...known, state: 'failed', code: problemOf(error).code }
+  }
+  entry.notBeforeMs = Date.now() + Math.min(MAX_RETRY_MS, RETRY_MS * 2 ** entry.attempts++)
+}

@@ -1,0 +1,159 @@
+import { findBrick } from '../../../workflow/compile/resolve'
+import { isFinal, type Target } from '../cases'
+import { numbersOf } from '../compare'
+import type { EventResult, TrueEvent } from '../result'
+import type { Run, Runner } from '../runner'
+import { type Replies, replay } from '../sources'
+import { type Blocker, findClamp, stepsBefore } from './blocker'
+import { type Arrival, amountIn, follow, type Written } from './follow'
+import { movedBodies } from './levels'
+import { groupByQuantity, providersOf } from './quantities'
+
+/** Each event’s factors for the first and the last provider. The others lie evenly between them. */
+const FACTORS: Record<TrueEvent, [number, number]> = { crash: [0.15, 0.15], rally: [10, 10], depeg: [0.8, 0.9] }
+const EVENTS: TrueEvent[] = ['crash', 'rally', 'depeg']
+/** The moves that show how a write depends on its sources. The small one passes narrow guards, and the large one survives rounding. */
+const PROBES = [1.01, 0.99, 1.0005, 0.9]
+
+/** Sources that move together, and a written number that follows them. */
+interface Market {
+  targets: Target[]
+  written: Written
+  /** The power of a factor by which the sources move. It is −1 for an inverted pair, and 0.5 for a pool’s square root of its price. */
+  exponent: number
+}
+
+/** Runs the workflow as a deployment’s first run, with each source moved by its factor. */
+type Move = (targets: readonly Target[], factorOf: (target: Target) => number, lost?: Target) => Promise<Run>
+
+interface EventOptions {
+  events?: readonly TrueEvent[]
+  /** How many of a quantity’s sources are lost in turn. */
+  maxLost?: number
+}
+
+/**
+ * Moves all sources of each quantity together, also with one of them lost, and reports what the chain then holds. Conversion rates and the
+ * second pair of a cross rate stay as they are. The result is empty if no written number follows the sources.
+ */
+export async function tryTrueEvents(
+  runner: Runner,
+  replies: Replies,
+  targets: readonly Target[],
+  { events = EVENTS, maxLost = targets.length }: EventOptions = {},
+): Promise<EventResult[]> {
+  const move: Move = async (moved, factorOf, lost) => {
+    const bodies = new Map(moved.flatMap((target) => [...movedBodies(target.levels, factorOf(target))]))
+    return runner.repeat(await runner.run(replay(replies, { down: lost ? [lost.source] : [], bodies })))
+  }
+  const normal = await move([], () => 1)
+  const groups = groupByQuantity(targets.filter((target) => !target.source.group && !isFinal(target)))
+
+  async function arrivalOf({ targets: moved, written, exponent }: Market, event: TrueEvent, lost?: Target): Promise<Arrival> {
+    const [low, high] = FACTORS[event]
+    const providers = providersOf(moved)
+    const positionOf = ({ source }: Target) => (providers.length > 1 ? providers.indexOf(source.provider) / (providers.length - 1) : 0.5)
+    const runWith = (extra: number) => move(moved, (target) => (extra * (low + (high - low) * positionOf(target))) ** exponent, lost)
+    const run = await runWith(1)
+    const arrival = await follow(runner, written, normal, run)
+    if (amountIn(run, written) === undefined) return arrival
+    // A clamped or substituted value is written too, but it stays the same when the sources move further.
+    const further = await runWith(low < 1 ? 0.25 : 4)
+    const isStuck = amountIn(further, written) === amountIn(run, written)
+    return isStuck ? { value: arrival.value, blocker: findClamp(runner, written.node, run, further) } : arrival
+  }
+
+  const results: EventResult[] = []
+  for (const group of groups)
+    for (const found of await findMarkets(runner, group, normal, move)) {
+      // Sources that the workflow checks against each other report one quantity, even if their numbers do not show it.
+      const joint = { ...found, targets: [...found.targets, ...groups.filter((other) => other !== group).flat()] }
+      const isCrossChecked =
+        groups.length > 1 && (await arrivalOf(found, 'crash')).blocker?.kind === 'other' && !(await arrivalOf(joint, 'crash')).blocker
+      const market = isCrossChecked ? joint : found
+      for (const event of events)
+        for (const lost of [undefined, ...(found.targets.length > 1 ? found.targets.slice(0, maxLost) : [])])
+          results.push(resultOf(event, market, lost, await arrivalOf(market, event, lost)))
+    }
+  return results
+}
+
+/** Finds the written numbers that follow a group of sources. In a ratio, the moves cancel out, so only the first number moves there. */
+async function findMarkets(runner: Runner, group: Target[], normal: Run, move: Move): Promise<Market[]> {
+  const firstLevels = group.map((target) => ({ ...target, levels: target.levels.slice(0, 1) }))
+  const again = await runner.repeat(normal, { previous: normal, laterMs: 60_000 })
+
+  async function marketOf(written: Written, amount: number): Promise<Market | undefined> {
+    // A number that changes while the sources do not, such as a running total, has no level to reach.
+    if ((amountIn(again, written) ?? amount) !== amount) return undefined
+    for (const targets of [group, firstLevels, firstLevels.slice(0, 1)])
+      for (const factor of PROBES) {
+        const ratio = (amountIn(await move(targets, () => factor), written) ?? amount) / amount
+        const elasticity = Math.log(ratio) / Math.log(factor)
+        // A steeper response is a step, such as the index of the best route.
+        if (Math.abs(elasticity) > 0.001 && Math.abs(elasticity) < 60)
+          return { targets, written, exponent: Math.abs(elasticity) > 1.5 ? 1 / elasticity : Math.sign(elasticity) }
+      }
+    return undefined
+  }
+
+  const markets: Market[] = []
+  for (const { node, feed, account } of runner.bundle.content.settlements) {
+    // A payment or a result that is written once is not meant to follow anything.
+    const traits = stepsBefore(runner, node).map(({ brick, version }) => findBrick(runner.catalogue, brick, version)?.state)
+    if (account || traits.some((state) => state?.writesOnce || (!feed && state?.preventsRepeats))) continue
+    let market: Market | undefined
+    for (const [index, amount] of numbersOf(normal.outputs.get(node)?.value ?? '')
+      .slice(0, MAX_NUMBERS)
+      .entries())
+      market ??= await marketOf({ node, index }, amount)
+    if (market) markets.push(market)
+  }
+  return markets
+}
+
+/** How many of a call’s numbers are searched for one that follows the sources. */
+const MAX_NUMBERS = 8
+
+function resultOf(
+  event: TrueEvent,
+  { targets, written }: Market,
+  lost: Target | undefined,
+  { value, blocker, delayMs }: Arrival,
+): EventResult {
+  const showing = targets.filter((target) => target !== lost)
+  const providers = providersOf(showing).length
+  const tried = {
+    event,
+    sources: showing.map(({ source }) => source.name),
+    providers,
+    ...(lost && { lost: lost.source.name }),
+    node: written.node,
+    value,
+  }
+  if (!blocker) return { ...tried, outcome: 'followed' }
+  const isNeeded = blocker.kind === 'other' && lost?.source.nodes.includes(blocker.node)
+  const cause = { node: blocker.node, reason: blocker.reason, remedy: isNeeded ? NEEDS_EVERY_SOURCE : remedyFor(blocker, providers) }
+  if (delayMs !== undefined) return { ...tried, outcome: 'late', delayMs, cause }
+  return { ...tried, outcome: blocker.kind === 'hold' ? 'held' : 'missed', cause }
+}
+
+const NEEDS_EVERY_SOURCE = 'The workflow needs this source. Compare three or more in a Sources brick, which can go on without one.'
+
+function remedyFor({ kind, code, reason, remedy }: Blocker, providers: number): string {
+  if (kind === 'average') return 'Shorten the average if consumers need the current value.'
+  if (kind === 'threshold') return 'Lower its threshold, or shorten its heartbeat.'
+  if (kind === 'hold')
+    return providers > 1
+      ? 'Compare the sources with each other and remove this limit, or be ready to release the value.'
+      : 'Be ready to release the value on the deployment’s page. With three independent sources, you need no hold.'
+  if (kind === 'range' || (kind === 'comparison' && /\brange\b/.test(reason)))
+    return providers > 1
+      ? 'If the value can move this far, widen or remove the range. Sources that are compared with each other need none.'
+      : 'If the value can move this far, replace the range with a Jump limit, which holds the value until you release it.'
+  if (kind !== 'comparison') return remedy ?? 'If the value can move this far, loosen or remove this check.'
+  if (providers < 3) return 'Add an independent source. Two that differ cannot outvote each other, and one cannot be compared.'
+  return code === 'sources_disagree'
+    ? 'Upgrade the brick if it has a newer version, or raise its “Spread limit”.'
+    : 'Upgrade the brick if it has a newer version, add an independent source, or lower “Min sources”.'
+}
