@@ -101,19 +101,20 @@ test('a feed is drawn and run with the mouse alone', async ({ page }) => {
 
 test('the stress test finds a wrong number, and its guard is added and undone with one click', async ({ page }) => {
   await openEmpty(page)
-  // A Bound that a template may have is switched off, so that there is something to find.
+  // The template’s Jump limit is switched off, so that there is something to find.
   const graph = JSON.parse(await templateText('http-json-feed'))
-  for (const node of graph.nodes) if (node.brick === 'bound') node.disabled = true
+  for (const node of graph.nodes) if (node.brick === 'jump-limit') node.disabled = true
   await pasteText(page, JSON.stringify(graph))
   await compiles(page)
   await openTest(page, 'Stress test')
   const result = page.getByRole('dialog', { name: 'Stress test' })
-  const bound = result.getByRole('region', { name: /^Add a Bound/ })
+  const bound = result.getByRole('region', { name: /^Add a Jump limit/ })
   await expect(bound).toContainText('× 1000')
   await bound.getByRole('button', { name: 'Add guard' }).click()
-  await expect(result).toContainText('Applied: Add a Bound')
+  await expect(result).toContainText('Applied: Add a Jump limit')
   await expect(result.getByRole('status')).toContainText('the chain')
   await expect(bound).toBeHidden()
+  await expect(result.getByRole('region', { name: 'Crash, rally and depeg' })).toContainText('3 true events')
   await result.getByRole('button', { name: 'Undo' }).click()
   await expect(bound).toBeVisible()
   await page.keyboard.press('Escape')

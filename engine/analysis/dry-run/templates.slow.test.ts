@@ -87,9 +87,9 @@ const writes: Record<string, unknown[]> = {
   'eth-usd-feed': [(3001 + 3002) / 2],
   'twap-feed': [(3001 + 3002) / 2],
   'btc-usd-feed': [(90_010 + 90_020) / 2],
-  'cross-rate': [150 / 3000],
-  'crypto-index': [450 + 300 + 150],
-  'stablecoin-peg': [0.9994],
+  'cross-rate': [expect.closeTo(150.2 / 3002, 8)],
+  'crypto-index': [expect.closeTo(450.05 + 300.2 + 150.2, 8)],
+  'stablecoin-peg': [0.9996],
   'fx-rate': [1.0851],
   'gold-price': [3961.5],
   'stock-index': [6852.34],
@@ -199,15 +199,36 @@ const plausible: Record<string, RegExp> = {
   'sensor-readings': /^(zero|negative|÷ 1000) .*temperature/,
 }
 
-it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test', async (slug) => {
+/** The templates that write a price without having that tag. */
+const OTHER_PRICES = ['backup-source', 'cre-report', 'dex-best-route', 'fund-nav', 'fx-rate', 'gold-price', 'http-json-feed', 'nft-floor', 'stock-index', 'uniswap-v3', 'volatility-index']
+
+/** The true events that a price template must not write at once. Its note or its summary says why. */
+const notFollowed: Record<string, RegExp> = {
+  'twap-feed': /late/,
+  'nft-floor': /late|rally held/,
+  'stock-index': /rally held/,
+  'fund-nav': /rally held/,
+  'volatility-index': /crash held/,
+  'fx-rate': /depeg missed with one lost/,
+  'gold-price': /depeg missed with one lost/,
+  'dex-best-route': /depeg missed|with one lost/,
+}
+
+it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test, and follows true events if it writes a price', async (slug) => {
   const graph = graphOf(slug)
   const nowMs = slug === 'random-draw' ? SAMPLE_DRAW_MS : NOW_MS
-  const { verdict, reached, oneSource, limited } = await stressTest({ graph, catalogue, http: sourcesFor(), nowMs })
+  const { verdict, reached, oneSource, limited, events } = await stressTest({ graph, catalogue, http: sourcesFor(), nowMs })
   const findings = reached.map(({ corruption, field, value }) => `${corruption} ${field} gives ${value}`)
   expect(findings.filter((finding) => !(oneSource && plausible[slug]?.test(finding)))).toEqual([])
   const hasSources = expandGraph(graph).graph.nodes.some(({ brick }) => bricks.some(({ id, kind }) => id === brick && kind === 'observe'))
   expect(verdict).toBe(hasSources ? (slug in plausible ? 'reached' : 'safe') : 'no-sources')
   expect(limited).toBe(slug === 'price-feeds-demo')
+  if (!graph.meta.tags.includes('price') && !OTHER_PRICES.includes(slug)) return
+  expect(new Set(events.map(({ event }) => event))).toEqual(new Set(['crash', 'rally', 'depeg']))
+  const others = events.filter(({ outcome }) => outcome !== 'followed').map(({ event, outcome, lost }) => `${event} ${outcome}${lost ? ' with one lost' : ''}`)
+  expect(others.filter((other) => !notFollowed[slug]?.test(other))).toEqual([])
+  expect(others.length > 0).toBe(slug in notFollowed)
+  if (others.some((other) => !other.includes('late'))) expect(graph.meta.notes?.[0]?.text).toContain('crash')
 })
 
 it('stress-tests every row of a table, and says which reach the limit on cases', async () => {

@@ -147,13 +147,13 @@ function remedyFor({ kind, code, reason, remedy }: Blocker, providers: number): 
     return providers > 1
       ? 'Compare the sources with each other and remove this limit, or be ready to release the value.'
       : 'Be ready to release the value on the deployment’s page. With three independent sources, you need no hold.'
-  if (kind === 'range' || (kind === 'comparison' && /\brange\b/.test(reason)))
+  if (kind === 'range' || (kind === 'comparison' && /\brange\b| is (?:below|above) -?\d/.test(reason)))
     return providers > 1
       ? 'If the value can move this far, widen or remove the range. Sources that are compared with each other need none.'
       : 'If the value can move this far, replace the range with a Jump limit, which holds the value until you release it.'
   if (kind !== 'comparison') return remedy ?? 'If the value can move this far, loosen or remove this check.'
   if (providers < 3) return 'Add an independent source. Two that differ cannot outvote each other, and one cannot be compared.'
   return code === 'sources_disagree'
-    ? 'Upgrade the brick if it has a newer version, or raise its “Spread limit”.'
+    ? 'Upgrade the brick if it has a newer version, or raise its “Spread limit” or “Max spread”.'
     : 'Upgrade the brick if it has a newer version, add an independent source, or lower “Min sources”.'
 }
