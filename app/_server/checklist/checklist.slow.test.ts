@@ -4,9 +4,10 @@ import { parseEther } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { checklistSchema } from '@/app/_schemas'
 import { fundLocal } from '@/engine/adapters/evm'
+import { graphOf } from '@/engine/analysis/stress/stress.fixture'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
 import { main } from '@/engine/cli/main'
-import { bundleOf, feedGraph, termsOf } from '@/engine/runtime/testing/installation.fixture'
+import { bundleOf, deployGraph, feedGraph, pressRun, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
 import { seededKey } from '@/engine/runtime/testing/seed.fixture'
 import { database } from '../database'
@@ -99,6 +100,26 @@ test('an owner with a key file empties the checklist, and the command then exits
   expect(await checklist(...waived, '--reason', 'A testnet', '--json')).toBe(0)
   expect(JSON.parse(log.mock.lastCall?.[0])).toEqual({ ok: true, id: own, items: await read(own) })
   expect(await checklist('--unwaive', 'budget')).toBe(1)
+}, 120_000)
+
+test('a source that multiplies several markets is named once a run can be replayed', async () => {
+  const graph = graphOf(
+    {
+      fetch: ['http-fetch', { url: `${team.source.origin}/price` }],
+      rate: ['json-select', { path: '$.price', as: 'decimal' }],
+      oracle: ['price-oracle', { pair: 'ETH/USD', sources: ['coinbase', 'kraken', 'bitstamp'], minSources: 2, demo: true }],
+      product: ['formula', { expression: 'abs(a) * b', inputs: { a: 'decimal', b: 'decimal' } }],
+      agree: ['median'],
+      feed: ['feed-write'],
+    },
+    'trigger.run>fetch.run trigger.run>oracle.run fetch.body>rate.json rate.value>product.a oracle.price>product.b product.result>agree.value agree.value>feed.value',
+  )
+  const own = await deployGraph(team, graph, 4)
+  const findings = async () => (await itemOf('sources', own))?.findings.filter(({ key }) => key === 'single' || key === 'untried')
+  expect(await findings()).toMatchObject([{ key: 'untried' }])
+  await untilEnded(team.engine, await pressRun(team, own))
+  const message = expect.stringMatching(/one source: localhost:\d+ can move it alone/)
+  await expect.poll(findings, { timeout: 60_000 }).toMatchObject([{ key: 'single', message }])
 }, 120_000)
 
 test('a deployment on the chain in the data folder has no checklist', async () => {

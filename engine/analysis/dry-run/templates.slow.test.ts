@@ -200,7 +200,19 @@ const plausible: Record<string, RegExp> = {
 }
 
 /** The templates that write a price without having that tag. */
-const OTHER_PRICES = ['backup-source', 'cre-report', 'dex-best-route', 'fund-nav', 'fx-rate', 'gold-price', 'http-json-feed', 'nft-floor', 'stock-index', 'uniswap-v3', 'volatility-index']
+const OTHER_PRICES = [
+  'backup-source',
+  'cre-report',
+  'dex-best-route',
+  'fund-nav',
+  'fx-rate',
+  'gold-price',
+  'http-json-feed',
+  'nft-floor',
+  'stock-index',
+  'uniswap-v3',
+  'volatility-index',
+]
 
 /** The true events that a price template must not write at once. Its note or its summary says why. */
 const notFollowed: Record<string, RegExp> = {
@@ -225,7 +237,9 @@ it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test, and fo
   expect(limited).toBe(slug === 'price-feeds-demo')
   if (!graph.meta.tags.includes('price') && !OTHER_PRICES.includes(slug)) return
   expect(new Set(events.map(({ event }) => event))).toEqual(new Set(['crash', 'rally', 'depeg']))
-  const others = events.filter(({ outcome }) => outcome !== 'followed').map(({ event, outcome, lost }) => `${event} ${outcome}${lost ? ' with one lost' : ''}`)
+  const others = events
+    .filter(({ outcome }) => outcome !== 'followed')
+    .map(({ event, outcome, lost }) => `${event} ${outcome}${lost ? ' with one lost' : ''}`)
   expect(others.filter((other) => !notFollowed[slug]?.test(other))).toEqual([])
   expect(others.length > 0).toBe(slug in notFollowed)
   if (others.some((other) => !other.includes('late'))) expect(graph.meta.notes?.[0]?.text).toContain('crash')

@@ -136,11 +136,11 @@ describe('without guards', () => {
     )
   })
 
-  it('a source of Sources gets its guards in its own entry', async () => {
+  it('the only source of Sources gets a max age in its own entry, and a hold after the agreement', async () => {
     const { reached } = await stressSources([ticker], { hasGuards: false })
     expect([...new Set(reached.map(({ guard }) => guard?.fix.title))]).toEqual([
       'Give s0.example a max age of 1\u00a0h',
-      'Give s0.example a range from 300 to 31000',
+      'Add a Jump limit that holds values outside 300 to 31000 after median-1',
     ])
   })
 

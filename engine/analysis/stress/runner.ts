@@ -162,6 +162,10 @@ export function createBundleRunner({ nowMs, staging = NO_STAGING, targets, relea
   }
 }
 
+/** A brick’s context has getters on its prototype, which a spread would lose. */
+const overriding = <Context extends object>(context: Context, changes: object): Context =>
+  new Proxy(context, { get: (target, key) => Reflect.get(Object.hasOwn(changes, key) ? changes : target, key) })
+
 /** A later run reuses the recorded responses, so time passes only for the bricks that have state. The others would find the data stale. */
 const withoutAging = (staging: Staging, nowMs: number, laterTrigger: Value): Staging => ({
   ...staging,
@@ -171,6 +175,6 @@ const withoutAging = (staging: Staging, nowMs: number, laterTrigger: Value): Sta
       if (!brick?.execute) return prepared
       const { execute } = brick
       const clock = brick.stateful ? { trigger: laterTrigger } : { nowMs }
-      return { ...prepared, brick: { ...brick, execute: (context) => execute({ ...context, ...clock }) } }
+      return { ...prepared, brick: { ...brick, execute: (context) => execute(overriding(context, clock)) } }
     }),
 })

@@ -6,7 +6,7 @@ import type { Catalogue } from '../../workflow/compile/resolve'
 import { expandGraph } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
 import type { DryRunOverrides } from '../dry-run/dry-options'
-import type { Case, Target } from './cases'
+import { type Case, isFinal, type Target } from './cases'
 import { resultsOf } from './compare'
 import { confirmedReadersOf } from './confirmed-readers'
 import { summarizeStress } from './describe'
@@ -136,6 +136,7 @@ async function testGraph(
     diagnostics,
     stressContext,
     replies,
+    runner,
     clean,
     targets,
     events,
@@ -151,7 +152,7 @@ async function testGraph(
   const notes = warningsOf(clean)
   for (const { step } of holdersOf(runner.bundle.content.plan.steps, catalogue))
     notes.push(`${step.id} compared each case with the clean run’s value. Its max jump does not check a deployment’s first value.`)
-  if (events.length === 0 && runner.bundle.content.settlements.some(({ feed }) => feed))
+  if (events.length === 0 && !targets.every(isFinal) && runner.bundle.content.settlements.some(({ feed }) => feed))
     notes.push('No crash, rally or depeg was tried, because the test found no written number that follows the sources.')
   const unguarded = [...findings.keys()].filter((testCase) => !guards.has(testCase)).flatMap(({ target }) => target.source.nodes)
   for (const node of expansion.graph.nodes)

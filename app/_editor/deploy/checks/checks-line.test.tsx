@@ -43,12 +43,19 @@ it.each(['POST', 'DELETE'])('waits for a click before it sends a %s request', (m
 })
 
 it('says “passed” only of a complete stress test that nothing got through, and otherwise what was found or left out', () => {
-  const statusOf = (result: Partial<StressResult>) => describeStress({ state: 'done', result: result as StressResult }, true)
+  const statusOf = (result: Partial<StressResult>) =>
+    describeStress({ state: 'done', result: { events: [], ...result } as StressResult }, true)
   expect(statusOf({ verdict: 'safe' })).toMatchObject({ status: 'passed', note: undefined })
   expect(statusOf({ verdict: 'safe', incomplete: true, untested: ['old data'] })).toMatchObject({
     status: 'no findings',
     note: 'The stress test did not cover old data.',
   })
+  const cause = { node: 'limit', reason: '12 is below 16.', remedy: 'Remove it.' }
+  const crash = (outcome: 'missed' | 'held', providers: number) =>
+    statusOf({ verdict: 'safe', events: [{ event: 'crash', sources: [], providers, node: 'feed', value: '80', outcome, cause }] })
+  expect(crash('missed', 1)).toMatchObject({ tone: 'warn', note: 'A fall of 85\u00a0%: feed stays at 80. Blocked by limit. Remove it.' })
+  expect(crash('held', 3).status).toBe('misses true events')
+  expect(crash('held', 1)).toMatchObject({ status: 'passed', note: expect.stringContaining('Held by limit') })
   expect(statusOf({ verdict: 'reached', summary: '2 of 9 corrupted responses reach the chain.' })).toMatchObject({
     status: 'bad data gets through',
     sentence: '2 of 9 corrupted responses reach the chain.',

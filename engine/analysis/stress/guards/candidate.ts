@@ -7,7 +7,7 @@ import { roundToTwoDigits } from '../../../workflow/source/propose-guards'
 import type { Target } from '../cases'
 import { downstreamOf } from '../confirmed-readers'
 import type { EventResult, Guard } from '../result'
-import type { Run, StressContext } from '../runner'
+import type { Run, Runner, StressContext } from '../runner'
 import type { Replies } from '../sources'
 
 /** The bricks that guards add. A caller that loads bricks on demand loads these together with the workflow’s own. */
@@ -22,6 +22,7 @@ export interface GuardContext {
   diagnostics: readonly Diagnostic[]
   stressContext: StressContext
   replies: Replies
+  runner: Runner
   clean: Run
   targets: readonly Target[]
   events: readonly EventResult[]

@@ -8,8 +8,8 @@ import { type Case, PLAUSIBLE, type Target } from '../cases'
 import { isEqual, isInRange } from '../compare'
 import { createJudge, type Judge } from '../judge'
 import { tryTrueEvents } from '../moves/true-events'
-import type { EventResult, Guard } from '../result'
-import { createRunner } from '../runner'
+import type { Guard } from '../result'
+import { createRunner, type Runner } from '../runner'
 import { replay, type Scenario } from '../sources'
 import { type Candidate, type GuardContext, insertion, rangeAround, wiresAfter } from './candidate'
 import { comparisonCandidates } from './compare-sources'
@@ -55,12 +55,14 @@ export async function findGuards(cases: readonly Case[], context: GuardContext):
   const guards = new Map<Case, Guard>()
   const judges = new Map<string, Judge | undefined>()
   let budget = 2 * context.limit
+  let before: Promise<string[]> | undefined
+  const writtenBefore = () => (before ??= writtenMoves(context.runner, context))
 
   async function casesStoppedBy(candidate: Candidate, unguardedCases: readonly Case[]): Promise<Case[]> {
     const key = JSON.stringify(candidate.fix)
     if (!judges.has(key)) {
       budget -= COMPILE_COST
-      judges.set(key, await judgeWith(candidate, context))
+      judges.set(key, await judgeWith(candidate, context, writtenBefore))
     }
     const judge = judges.get(key)
     const stopped: Case[] = []
@@ -88,7 +90,8 @@ export async function findGuards(cases: readonly Case[], context: GuardContext):
  * Returns the judge for the workflow with a candidate’s guard added, or undefined if the guard does not compile, changes the clean
  * result, or blocks a crash or a rally that several providers show.
  */
-async function judgeWith(candidate: Candidate, { stressContext, replies, clean, targets, events }: GuardContext) {
+async function judgeWith(candidate: Candidate, context: GuardContext, writtenBefore: () => Promise<string[]>) {
+  const { stressContext, replies, clean, targets } = context
   const { graph, kind, honestNodes = [], refusesCleanRun } = candidate
   const { compiled } = compile(graph, stressContext.catalogue)
   if (!compiled) return undefined
@@ -103,16 +106,28 @@ async function judgeWith(candidate: Candidate, { stressContext, replies, clean, 
   // A newer version may leave out a doubtful source, which moves a median slightly.
   const isUnchanged = isEqual(guarded, clean) || (kind === 'upgrade' && isInRange(guarded, clean, []))
   if (guarded.failure !== undefined || !isUnchanged) return undefined
-  const required = events.filter((tried) => tried.event !== 'depeg' && tried.providers > 1 && isWritten(tried))
-  const after =
-    required.length > 0 && kind !== 'max-age' ? await tryTrueEvents(runner, replies, targets, { events: ['crash', 'rally'] }) : []
-  const freezes = after.some((tried) => !isWritten(tried) && required.some((before) => keyOf(before) === keyOf(tried)))
-  return freezes ? undefined : createJudge(run, guarded, targets)
+  const required = kind === 'max-age' ? [] : await writtenBefore()
+  const written = required.length > 0 ? await writtenMoves(runner, context) : []
+  return required.every((move) => written.includes(move)) ? createJudge(run, guarded, targets) : undefined
 }
 
-const isWritten = ({ outcome }: EventResult): boolean => outcome === 'followed' || outcome === 'late'
+/** A guard must not depend on the size of a true move, so the largest ones are tried too. */
+const SIZES = [
+  [0.15, 10],
+  [0.001, 1000],
+] as const
 
-const keyOf = ({ event, node, sources }: EventResult): string => JSON.stringify([event, node, sources])
+/** Identifies the crashes and rallies that several providers show, and that a workflow writes. */
+async function writtenMoves(runner: Runner, { replies, targets, events }: GuardContext): Promise<string[]> {
+  const moves: string[] = []
+  for (const [fall, rise] of events.some(({ providers }) => providers > 1) ? SIZES : []) {
+    const tried = await tryTrueEvents(runner, replies, targets, { factors: { crash: [fall, fall], rally: [rise, rise] }, maxLost: 1 })
+    for (const { event, node, sources, providers, outcome } of tried)
+      if (providers > 1 && (outcome === 'followed' || outcome === 'late'))
+        moves.push(JSON.stringify([event, fall, node, sources.toSorted()]))
+  }
+  return moves
+}
 
 /** Bounds for each number that comes from a source, with limits of `factor` below and above its clean value. */
 function boundCandidates(target: Target, context: GuardContext, factor: string): Candidate[] {

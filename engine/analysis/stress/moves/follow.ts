@@ -48,8 +48,12 @@ export async function follow(runner: Runner, written: Written, normal: Run, move
   const average = traits.find(({ averages }) => averages)?.step
   let blocker = average && asBlocker(runner, average, 'The average still includes the values from before the move.')
   let [previous, amount, delayMs] = [normal, from, 0]
+  const stepMs = Math.max(intervalMs, Math.ceil(windowMs / 12))
+  // An average follows sooner while its window is not full, so normal runs fill it first.
+  let startMs = stepMs
+  for (; startMs <= windowMs; startMs += stepMs) previous = await runner.repeat(normal, { previous, laterMs: startMs })
   for (let count = 1; ; count++) {
-    previous = await runner.repeat(moved, { previous, laterMs: intervalMs + delayMs })
+    previous = await runner.repeat(moved, { previous, laterMs: startMs + delayMs })
     const next = amountIn(previous, written)
     if (next !== undefined) [amount, value] = [next, previous.outputs.get(node)?.value ?? value]
     if (Math.abs(amount - to) <= tolerance) return blocker && delayMs > 0 ? { value, blocker, delayMs } : { value }
@@ -58,6 +62,6 @@ export async function follow(runner: Runner, written: Written, normal: Run, move
     blocker ??= found ?? { node, kind: 'other', reason: 'Its value depends on earlier runs.' }
     const horizonMs = Math.max(DAY_MS, 2 * windowMs)
     if (delayMs >= horizonMs) return { value, blocker }
-    delayMs = Math.min(horizonMs, count < EVEN_RUNS ? delayMs + Math.max(intervalMs, Math.ceil(windowMs / 12)) : 2 * delayMs)
+    delayMs = Math.min(horizonMs, count < EVEN_RUNS ? delayMs + stepMs : 2 * delayMs)
   }
 }

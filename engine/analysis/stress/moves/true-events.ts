@@ -27,7 +27,8 @@ interface Market {
 type Move = (targets: readonly Target[], factorOf: (target: Target) => number, lost?: Target) => Promise<Run>
 
 interface EventOptions {
-  events?: readonly TrueEvent[]
+  /** The events to try, with their factors. */
+  factors?: Partial<typeof FACTORS>
   /** How many of a quantity’s sources are lost in turn. */
   maxLost?: number
 }
@@ -40,7 +41,7 @@ export async function tryTrueEvents(
   runner: Runner,
   replies: Replies,
   targets: readonly Target[],
-  { events = EVENTS, maxLost = targets.length }: EventOptions = {},
+  { factors = FACTORS, maxLost = targets.length }: EventOptions = {},
 ): Promise<EventResult[]> {
   const move: Move = async (moved, factorOf, lost) => {
     const bodies = new Map(moved.flatMap((target) => [...movedBodies(target.levels, factorOf(target))]))
@@ -50,7 +51,7 @@ export async function tryTrueEvents(
   const groups = groupByQuantity(targets.filter((target) => !target.source.group && !isFinal(target)))
 
   async function arrivalOf({ targets: moved, written, exponent }: Market, event: TrueEvent, lost?: Target): Promise<Arrival> {
-    const [low, high] = FACTORS[event]
+    const [low, high] = factors[event] ?? FACTORS[event]
     const providers = providersOf(moved)
     const positionOf = ({ source }: Target) => (providers.length > 1 ? providers.indexOf(source.provider) / (providers.length - 1) : 0.5)
     const runWith = (extra: number) => move(moved, (target) => (extra * (low + (high - low) * positionOf(target))) ** exponent, lost)
@@ -71,7 +72,7 @@ export async function tryTrueEvents(
       const isCrossChecked =
         groups.length > 1 && (await arrivalOf(found, 'crash')).blocker?.kind === 'other' && !(await arrivalOf(joint, 'crash')).blocker
       const market = isCrossChecked ? joint : found
-      for (const event of events)
+      for (const event of EVENTS.filter((name) => name in factors))
         for (const lost of [undefined, ...(found.targets.length > 1 ? found.targets.slice(0, maxLost) : [])])
           results.push(resultOf(event, market, lost, await arrivalOf(market, event, lost)))
     }
