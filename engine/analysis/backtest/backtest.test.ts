@@ -157,5 +157,5 @@ test('every template is backtested, or refused with a reason', async () => {
       ({ noted }) => tested.push(noted.includes('left out') ? `${slug} in part` : slug),
       (error) => expect(error.code, `${slug}: ${error.message}`).toMatch(/^(backtest_unsupported|backtest_no_data|does_not_compile)$/),
     )
-  expect(tested).toEqual(expect.arrayContaining(['eth-usd-feed', 'twap-feed', 'gas-price', 'peg-lost', 'dot-usd-pool in part']))
+  expect(tested).toEqual(expect.arrayContaining(['eth-usd-feed', 'twap-feed', 'gas-price', 'peg-lost', 'dot-usd-pool', 'sensor-readings in part']))
 })

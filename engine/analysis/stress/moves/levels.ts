@@ -46,7 +46,8 @@ export async function findLevels(
     else used.push(number)
   }
   // A script that outvotes the source, or needs it to equal another, does not show which number it uses.
-  if (used.length === 0) return checked.length > 0 ? checked : numbers
+  // Neither does a difference of two large words, such as a pool’s cumulative ticks, which only move together.
+  if (used.length === 0) return checked.some(({ fields }) => !fields[0]?.isWord) ? checked : numbers
   return used.map((level) => ({
     ...level,
     book: checked.filter(({ reply, amount }) => reply === level.reply && isSameSize(amount, level.amount)).flatMap(({ fields }) => fields),

@@ -136,7 +136,7 @@ describe('an instance', () => {
   const plain = { ...packed, graph: withReusables(packed.graph, { parameters: [] }) }
 
   it('gets the diagnostics of the bricks inside, at its own setting', () => {
-    const outer = pack(withValues(plain, { path: '$.[' }), [packed.node, 'limits'], 'Outer')
+    const outer = pack(withValues(plain, { path: '$.[' }), [packed.node, 'agree', 'limits'], 'Outer')
     const [inner] = compile(withValues(plain, { path: '$.[' }), catalogue).diagnostics
     expect(inner).toMatchObject({ node: packed.node, path: 'path', inside: { node: 'select', path: 'path' } })
     const [twice] = compile(outer.graph, catalogue).diagnostics
@@ -221,7 +221,7 @@ describe('running', () => {
   })
 
   it('offers only stress guards that fit the packed workflow', async () => {
-    const unguarded = changed(graph, 'limits', () => ({ config: { min: '0' } }))
+    const unguarded = changed(graph, 'limits', () => ({ brick: 'bound', version: 1, config: { min: '0' } }))
     const outside = pack(unguarded, SOURCE)
     const guardsOf = ({ reached }) => reached.flatMap(({ guard }) => guard?.fix.on?.to.node ?? [])
     const guards = guardsOf(await stressTest({ graph: outside.graph, catalogue, http, nowMs }))
