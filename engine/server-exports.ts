@@ -66,6 +66,7 @@ export { checklistOf, coversRisks } from './protocol/health/checklist/checklist-
 export type { ChecklistChain, ChecklistFacts } from './protocol/health/checklist/facts'
 export { MIN_GAS_DAYS } from './protocol/health/checklist/installation-checks'
 export { ADMIN_ITEMS } from './protocol/health/checklist/items'
+export { type ConsumedFeed, listConsumerFindings } from './protocol/health/consumers/check-consumer'
 export { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from './protocol/health/engine-outage'
 export { type DeploymentHealth, healthOf } from './protocol/health/health-of'
 export { postponeWhileIdle } from './protocol/health/idle-writes'

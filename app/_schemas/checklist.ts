@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { CHECKLIST_ITEMS } from '@/engine/core'
+import { CHECKLIST_ITEMS, consumerSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
 
 const itemId = z.enum(CHECKLIST_ITEMS)
@@ -33,7 +33,15 @@ export type ChecklistItem = z.output<typeof itemSchema>
 /** `GET deployments/{id}/checklist`. */
 export const checklistSchema = z.object({
   items: z.array(itemSchema).meta({ description: 'Empty if the deployment is closed, or writes only to the installation’s own chains.' }),
+  consumer: consumerSchema
+    .nullable()
+    .optional()
+    .meta({ description: 'Present with feeds on EVM chains. While it is null, there is no item `consumer`.' }),
+  consumerNotes: z.array(z.string()).optional().meta({ description: 'What a hold, a pause, a freeze or a move does to the consumer.' }),
 })
+
+/** `PUT deployments/{id}/consumer`, and its reply. Null removes the answer. */
+export const consumerAnswerSchema = z.object({ consumer: consumerSchema.nullable() })
 
 export const waiverParams = z.object({ id: hex32, item: itemId })
 export const waiverRequestSchema = z.object({

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { approversSchema, committeePolicySchema, keyChangesSchema, ownerKeySchema, signedActSchema } from '@/engine/core'
+import { approversSchema, committeePolicySchema, consumerSchema, keyChangesSchema, ownerKeySchema, signedActSchema } from '@/engine/core'
 import { deploymentStatusSchema, healthStateSchema, operatorStopSchema } from '@/engine/protocol/record/statuses'
 import { permissionsSchema } from './compile'
 import { deploymentHealthSchema, gasSpentSchema } from './deployment-health'
@@ -174,6 +174,7 @@ export const deploymentSummarySchema = z.object({
   operatorStop: operatorStopSchema.nullable(),
   owner: ownerKeySchema,
   approvers: approversSchema.optional().meta({ description: 'Present if they must approve every action of the owner except a pause.' }),
+  consumer: consumerSchema.optional().meta({ description: 'What reads its feeds, if someone has said so.' }),
   workflowId: workflowId.nullable(),
   version: z.int(),
   bundleId: contentId,

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { committeeTermsSchema, deploymentTermsSchema, ownerKeySchema } from '@/engine/core'
+import { committeeTermsSchema, consumerSchema, deploymentTermsSchema, ownerKeySchema } from '@/engine/core'
 import { permissionsSchema, settlementPointSchema } from './compile'
 import { deploymentTargetSchema, generationSchema, namedOperatorSchema, substrateTargetSchema, substrateTokenSchema } from './deployments'
 import { feedAddressSchema } from './feeds'
@@ -19,6 +19,8 @@ export const quoteRequestSchema = z.object({
   /** As in the terms. Without it, an upgrade keeps those seals of the running version that its workflow still uses. */
   sealed: deploymentTermsSchema.shape.sealed,
   approvers: deploymentTermsSchema.shape.approvers,
+  /** What will read the feeds, which are then checked for it. An upgrade defaults to its deployment’s consumer. */
+  consumer: consumerSchema.optional(),
   owner: ownerKeySchema.optional(),
   /** The deployment to upgrade; its permissions are compared. */
   deployment: hex32.optional(),
@@ -49,6 +51,17 @@ export type HostLoad = z.output<typeof hostLoadSchema>
 
 const feedPriceSchema = z.object({ gasPerWrite: z.int(), weiPerWrite: weiText.nullable() })
 
+/** What a chain’s feeds would cost with each choice of group and history. Thresholds are tried on simulated prices, and one-time costs are left out. */
+const feedChoicesSchema = z.object({
+  /** The average number of feeds that are due in a run that writes. */
+  dueTogether: z.number(),
+  /** Null without a schedule, or if a write depends on a condition. */
+  valuesPerYear: z.int().nullable(),
+  isGroupCheaper: z.boolean(),
+  options: z.array(z.object({ group: z.boolean(), keepsAll: z.boolean(), gasPerValue: z.int(), weiPerYear: weiText.nullable() })),
+})
+export type FeedChoices = z.output<typeof feedChoicesSchema>
+
 /** The deployment’s cost on one chain. Amounts are in wei of the chain’s native coin. */
 export const chainCostSchema = z.object({
   chain: evmChainId,
@@ -77,6 +90,8 @@ export const chainCostSchema = z.object({
   history: z.object({ last16: feedPriceSchema, full: feedPriceSchema }).exactOptional(),
   /** Second generation with feeds only: each feed’s gas without a group and with one, and a group’s transactions, if all feeds are due. */
   grouping: z.object({ separateGas: z.int(), groupedGas: z.int(), transactions: z.int() }).exactOptional(),
+  /** Second generation with feeds only. */
+  choices: feedChoicesSchema.exactOptional(),
   /** Present if a group writes the chain’s feeds: their number, and the cost of a run in which one of them is due, or all. */
   group: z.object({ feeds: z.int(), oneDue: feedPriceSchema, allDue: feedPriceSchema }).exactOptional(),
   /** What one coin of the chain costs in US dollars, as a decimal. */

@@ -129,7 +129,9 @@ test('three bricks are saved as one, used twice with different settings, shared 
     const sheet = theirs.getByRole('dialog')
     await sheet.getByRole('button', { name: 'Use a throwaway key' }).click()
     await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText(bundleId)
-    await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
+    await sheet.getByRole('heading', { name: 'Advanced' }).click()
+    await sheet.getByRole('checkbox', { name: /as a group$/ }).check()
+    await sheet.getByRole('button', { name: 'Sign and deploy', disabled: false }).click()
     await sheet.getByRole('link', { name: 'Open the deployment', exact: true }).click()
     await theirs.waitForURL(/\/deployments\/0x/)
     await theirs.getByRole('button', { name: 'Run now', exact: true }).first().click()
@@ -140,7 +142,6 @@ test('three bricks are saved as one, used twice with different settings, shared 
     await theirs.waitForURL(/\/runs\/0x/)
     await expect(theirs.getByText('Settled', { exact: true }).filter({ visible: true }).first()).toBeVisible()
     const runId = new URL(theirs.url()).pathname.split('/').at(-1)
-    // The sheet preselects a group for two feeds, so one report writes both.
     const { settlements } = await (await page.request.get(`/api/v1/runs/${runId}`)).json()
     expect(settlements).toMatchObject([{ feeds: [{ outcome: 'written' }, { outcome: 'written' }] }])
     const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })

@@ -26,9 +26,12 @@ test('a new user gets 20 feeds from one transaction in at most 8 actions, and th
   await click(page.getByRole('link', { name: 'Many demo feeds', exact: true }))
   await click(page.getByRole('button', { name: 'Deploy', exact: true, disabled: false }))
   await click(dialog.getByRole('button', { name: 'Use a throwaway key' }))
-  // These two steps do not count, because only the freeze needs a controller.
+  // These steps do not count, because only the freeze needs a controller and a consumer.
   await dialog.getByRole('heading', { name: 'Advanced' }).click()
   await dialog.getByRole('textbox', { name: /^Controller on/ }).fill(CONTROLLER)
+  await dialog.getByRole('combobox', { name: 'What will read the feed?' }).click()
+  await page.getByRole('option', { name: 'Aave v3' }).click()
+  await expect(dialog.getByRole('cell', { name: 'Group, 16 rounds (selected)' })).toBeVisible()
   await click(dialog.getByRole('button', { name: 'Sign and deploy', disabled: false }))
   await click(dialog.getByRole('link', { name: 'Open the deployment' }))
   expect(actions).toBeLessThanOrEqual(8)
@@ -48,6 +51,7 @@ test('a new user gets 20 feeds from one transaction in at most 8 actions, and th
   await expect(page.getByRole('tabpanel', { name: 'Solidity' })).toContainText(address, { ignoreCase: true })
 
   await group.getByRole('button', { name: 'Freeze' }).click()
+  await expect(dialog.getByText(/^Aave v3 goes on using the last value.*Pause the market too/)).toBeVisible()
   const to = (await dialog.getByText(/^0x[0-9a-f]{40}$/).textContent()) as Hex
   const data = (await dialog.getByText(/^0x[0-9a-f]{72}$/).textContent()) as Hex
   await chain.impersonateAccount({ address: CONTROLLER })

@@ -2,20 +2,22 @@ import { zeroAddress } from 'viem'
 import { expect, it } from 'vitest'
 import type { DeploymentTerms } from '@/engine/core'
 import { type ChainDraft, hasGroupOn, readChains } from './chain-terms'
+import { draftOfConsumer } from './consumer/consumer-draft'
 import { addressOfByte, formOf, LOCAL, localChain, runningTerms } from './sheet.fixture'
 
 const own = [{ chain: LOCAL, contract: 'feed' }]
+const cheaper = { cheaperAsGroup: [LOCAL] }
 const takenOver = [{ chain: LOCAL, contract: addressOfByte(9), feed: true as const }]
 const grouped: DeploymentTerms = { ...runningTerms, chains: { [LOCAL]: { controller: zeroAddress, group: true } } }
 
 function termsOf(targets: DeploymentTerms['targets'], running?: DeploymentTerms, draft?: Partial<ChainDraft>) {
-  const form = formOf(draft && { chains: { [LOCAL]: { controller: '', keepsAll: false, ...draft } } }, running)
+  const form = formOf({ ...cheaper, ...(draft && { chains: { [LOCAL]: { controller: '', ...draft } } }) }, running)
   const read = readChains(targets, form, { chains: [{ ...localChain, deliveryMultiplier: 4 }], running })
   return read.ok ? read.chains[LOCAL] : read.missing
 }
 
 it('preselects a group, with the chain’s multiplier, only for two or more own feeds of a new deployment', () => {
-  const separate = { controller: zeroAddress, keepsAll: true }
+  const separate = { controller: zeroAddress }
   expect(termsOf({ a: own, b: own })).toEqual({ ...separate, group: true, deliveryMultiplier: 4 })
   expect(termsOf({ a: own })).toEqual(separate)
   expect(termsOf({ a: own, b: takenOver })).toEqual(separate)
@@ -34,12 +36,12 @@ it('follows the owner’s choice, unless the chain has no feed', () => {
 })
 
 it('preselects no group on a chain where it can cost more', () => {
-  const read = readChains({ a: own, b: own }, formOf(), { chains: [{ ...localChain, isGroupCostly: true }] })
+  const read = readChains({ a: own, b: own }, formOf(cheaper), { chains: [{ ...localChain, isGroupCostly: true }] })
   expect(read.chains[LOCAL]).not.toHaveProperty('group')
 })
 
 it('preselects no group where an outsider can cut its report short, but keeps a running one', () => {
-  const hasGroup = (running) => hasGroupOn({ id: LOCAL, isGroupUnsafe: true }, { ...formOf(), targets: { a: own, b: own } }, running)
+  const hasGroup = (running) => hasGroupOn({ id: LOCAL, isGroupUnsafe: true }, { ...formOf(cheaper), targets: { a: own, b: own } }, running)
   expect([hasGroup(undefined), hasGroup(grouped)]).toEqual([false, true])
 })
 
@@ -49,8 +51,15 @@ it('gives a group of existing feeds the controller that was entered', () => {
   expect(termsOf({ a: takenOver }, runningTerms, { controller })).toEqual({ controller: zeroAddress })
 })
 
-it('preselects a group only from the number of feeds at which it saves gas for the committee', () => {
-  const chains = [{ ...localChain, minFeedsToGroup: [null, 3, 2] }]
-  const groupOf = (n: number) => readChains({ a: own, b: own }, formOf({ n }), { chains }).chains[LOCAL].group
-  expect([1, 2, 3].map(groupOf)).toEqual([undefined, undefined, true])
+it('preselects separate feeds with 16 rounds unless the quote finds a group cheaper', () => {
+  expect(readChains({ a: own, b: own }, formOf(), { chains: [localChain] }).chains[LOCAL]).toEqual({ controller: zeroAddress })
+})
+
+it('gives new feeds the history that their consumer needs, and never changes that of running ones', () => {
+  function keepsAll(readsHistory: boolean, running?: DeploymentTerms) {
+    const form = formOf({ consumer: draftOfConsumer({ kind: 'own', readsHistory }) }, running)
+    return readChains({ write: own }, form, { chains: [localChain], running }).chains[LOCAL].keepsAll === true
+  }
+  const full: DeploymentTerms = { ...runningTerms, chains: { [LOCAL]: { controller: zeroAddress, keepsAll: true } } }
+  expect([keepsAll(true), keepsAll(false), keepsAll(true, runningTerms), keepsAll(false, full)]).toEqual([true, false, false, true])
 })

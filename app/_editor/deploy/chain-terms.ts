@@ -1,11 +1,13 @@
 import { getAddress, isAddress, zeroAddress } from 'viem'
+import { isTrialChain } from '@/app/_format/chain-names'
 import type { ChainInfo, SubstrateChainInfo } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { type ChainTerms, chooseDeliveryMultiplier, type DeploymentTerms, MIN_FEEDS_TO_GROUP } from '@/engine/core'
+import type { ConsumerDraft } from './consumer/consumer-draft'
 import { feedTexts } from './feed-texts'
 import { readSubstrateTerms, type SubstrateForm } from './substrate/substrate-terms'
 
-type GroupFact = 'isGroupCostly' | 'isGroupUnsafe' | 'minFeedsToGroup'
+type GroupFact = 'isGroupCostly' | 'isGroupUnsafe'
 
 /** A chain of this installation, as far as the terms depend on it. The optional fields exist in one family only. */
 export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
@@ -15,21 +17,24 @@ export type OfferedChain = Pick<ChainInfo, 'id' | 'name'> &
 /** The feed settings of one chain, as they are typed. An empty controller means nobody. */
 export interface ChainDraft {
   controller: string
-  keepsAll: boolean
+  /** Absent until the owner chooses. {@link keepsAllOn} has the default. */
+  keepsAll?: boolean
   /** Absent until the owner chooses. {@link hasGroupOn} has the default. */
   group?: boolean
 }
 
-/** The form’s feed settings, and the committee whose size decides whether a group saves gas. */
-interface ChainsForm {
+/** The form’s feed settings, and what their defaults depend on. */
+export interface ChainsForm {
+  /** The feed settings by EVM chain. A chain without an entry has the defaults. */
   chains: Readonly<Record<string, ChainDraft>>
-  runBy: string
-  n: number
-  operators: readonly unknown[]
+  /** What will read the feeds. It is stored with the deployment, but not signed. */
+  consumer?: ConsumerDraft | undefined
+  /** The chains on which a group costs less than separate feeds. They follow from the quote. */
+  cheaperAsGroup?: readonly string[]
 }
 
 /** The settings of a chain that the owner has not touched. */
-export const DEFAULT_CHAIN: ChainDraft = { controller: '', keepsAll: true }
+export const DEFAULT_CHAIN: ChainDraft = { controller: '' }
 
 /** The settings that terms have signed for each EVM chain. The history of a chain without a feed has not been chosen yet. */
 export const initialChains = (terms: DeploymentTerms | undefined): Record<string, ChainDraft> =>
@@ -38,7 +43,10 @@ export const initialChains = (terms: DeploymentTerms | undefined): Record<string
       .filter(([chain]) => familyOf(chain) === 'evm')
       .map(([chain, { controller, keepsAll = false }]) => [
         chain,
-        { controller: controller === zeroAddress ? '' : getAddress(controller), keepsAll: keepsAll || !hasFeedOn(chain, terms?.targets) },
+        {
+          controller: controller === zeroAddress ? '' : getAddress(controller),
+          ...((keepsAll || hasFeedOn(chain, terms?.targets)) && { keepsAll }),
+        },
       ]),
   )
 
@@ -63,19 +71,30 @@ export function countFeedsOn(chain: string, targets: Targets): Record<'own' | 'a
   return { own: feeds.filter(({ feed }) => !feed).length, all: feeds.length }
 }
 
+/** Whether a chain’s feeds store every round. New feeds do so only if their consumer needs it, because it costs more. */
+export const keepsAllOn = (chain: string, { chains, consumer }: ChainsForm): boolean =>
+  chains[chain]?.keepsAll ?? consumer?.readsHistory === true
+
 /**
- * Whether a group writes the feeds of an EVM chain. It is preselected where it is safe and saves gas, but never in an upgrade, because it is
- * part of the feeds’ addresses.
+ * Whether the sheet hides a quote’s warning about 16 rounds. The history does not matter in a local trial, and a feed that joins running
+ * ones with 16 rounds has no choice: the full history would give them all new addresses.
+ */
+export const isHistorySettled = (chain: OfferedChain, running: DeploymentTerms | undefined): boolean =>
+  isTrialChain(chain) || initialChains(running)[chain.id]?.keepsAll === false
+
+/**
+ * Whether a group writes the feeds of an EVM chain. It is preselected where it is safe and cheaper, but a chain with running feeds keeps
+ * what was signed, because the group is part of their addresses.
  */
 export function hasGroupOn(
-  { id: chain, isGroupCostly, isGroupUnsafe, minFeedsToGroup }: Pick<OfferedChain, 'id' | GroupFact>,
-  { targets, chains, runBy, n, operators }: ChainsForm & { targets: Targets },
+  { id: chain, isGroupCostly, isGroupUnsafe }: Pick<OfferedChain, 'id' | GroupFact>,
+  { targets, chains, cheaperAsGroup = [] }: ChainsForm & { targets: Targets },
   running: DeploymentTerms | undefined,
 ): boolean {
   const { own, all } = countFeedsOn(chain, targets)
-  const members = (runBy !== 'workers' && operators.length) || n
-  const minFeeds = minFeedsToGroup ? (minFeedsToGroup[members - 1] ?? Number.POSITIVE_INFINITY) : MIN_FEEDS_TO_GROUP
-  const preset = running ? running.chains?.[chain]?.group === true : own >= minFeeds && !isGroupCostly && !isGroupUnsafe
+  const areNew = countFeedsOn(chain, running?.targets ?? {}).all === 0
+  const saves = own >= MIN_FEEDS_TO_GROUP && cheaperAsGroup.includes(chain) && !isGroupCostly && !isGroupUnsafe
+  const preset = running?.chains?.[chain]?.group === true || (areNew && saves)
   return all > 0 ? (chains[chain]?.group ?? preset) : preset
 }
 
@@ -109,7 +128,7 @@ export function readChains(
     if (!controller) return { ok: false, missing: feedTexts.badController(chain?.name ?? id) }
     const signed = running?.chains?.[id]?.deliveryMultiplier
     const deliveryMultiplier = chooseDeliveryMultiplier(chain ?? { id }, { targets, group, callGas: form.callGas, signed })
-    const keepsAll = hasFeedOn(id, targets) ? draft.keepsAll : running?.chains?.[id]?.keepsAll
+    const keepsAll = hasFeedOn(id, targets) ? keepsAllOn(id, form) : running?.chains?.[id]?.keepsAll
     chains[id] = {
       controller,
       ...(keepsAll && { keepsAll }),

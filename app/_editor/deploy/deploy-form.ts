@@ -21,7 +21,7 @@ import {
 import { answerTexts } from './answer-texts'
 import { type ApproversForm, initialApprovers, type ReadApprovers, readApprovers } from './approvers/read-approvers'
 import { approverTexts } from './approvers/texts'
-import { type ChainDraft, initialChains, type OfferedChain, readChains } from './chain-terms'
+import { type ChainsForm, initialChains, type OfferedChain, readChains } from './chain-terms'
 import { operatorTexts } from './operator-texts'
 import { initialControllers, type SubstrateForm } from './substrate/substrate-terms'
 import { substrateTexts } from './substrate/substrate-texts'
@@ -36,7 +36,7 @@ export interface TargetDraft {
 }
 
 /** What the owner decides in the sheet, as it is typed. */
-export interface DeployForm extends SubstrateForm, ApproversForm {
+export interface DeployForm extends SubstrateForm, ApproversForm, ChainsForm {
   /** The targets of each settle brick, by the brick’s id. */
   targets: Record<string, TargetDraft[]>
   /** The Answer brick, if the workflow has one. Its target follows from the trigger, and cannot be edited. */
@@ -48,8 +48,6 @@ export interface DeployForm extends SubstrateForm, ApproversForm {
   /** The number of simulated workers. */
   n: number
   operators: readonly Operator[]
-  /** The feed settings by EVM chain. A chain without an entry has the defaults. */
-  chains: Readonly<Record<string, ChainDraft>>
   /** Whether the workflow’s state may be rolled back: not at all, to the installation’s newest version, or to the empty state. */
   state: 'keep' | 'newest' | 'empty'
   minConfidence: number

@@ -19,6 +19,7 @@ import type { TypedValue } from '@/bricks/kit/types/form-field'
 import type { OwnerAct } from '@/engine/core'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
+import { ConsumerEffect } from './consumer/consumer-effect'
 import { LostKeyHint } from './lost-key-hint'
 import { RevokeReminder } from './safe/revoke-reminder'
 import { deployTexts } from './texts'
@@ -61,6 +62,7 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
   if (status === 'closed') return null
   const reason = notOwnerReason(account, isGone, owner)
   const { problem } = mutation
+  const confirmsPause = approvers !== undefined || (deployment.consumer !== undefined && deployment.targets.some(({ feed }) => feed))
   const busy = mutation.busy ? lastAction : undefined
 
   function perform(action: Action, fields: ActFields = {}) {
@@ -94,7 +96,7 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
           <Button
             icon={<Pause size={14} aria-hidden="true" />}
             {...button('pause')}
-            onClick={() => (approvers ? setConfirming('pause') : perform('pause'))}
+            onClick={() => (confirmsPause ? setConfirming('pause') : perform('pause'))}
           >
             {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
           </Button>
@@ -132,6 +134,7 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
         confirm={approvers ? proposalTexts.propose : deployTexts.close}
         onConfirm={() => perform('close')}
       >
+        {(deployment.consumer || deployment.hasChecklist) && <ConsumerEffect of="stop" />}
         <RevokeReminder />
       </Dialog>
       {confirming === 'run' && form && (
@@ -151,15 +154,17 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
           onConfirm={(catchUp) => perform('resume', catchUp ? { catchUp } : {})}
         />
       )}
-      {approvers && (
+      {confirmsPause && (
         <Dialog
           open={confirming === 'pause'}
           onOpenChange={() => setConfirming(undefined)}
           title={proposalTexts.pauseTitle}
-          text={proposalTexts.pauseText(approvers)}
+          text={approvers ? proposalTexts.pauseText(approvers) : deployTexts.pauseText}
           confirm={deployTexts.pause}
           onConfirm={() => perform('pause')}
-        />
+        >
+          <ConsumerEffect of="stop" />
+        </Dialog>
       )}
       {problem && <ErrorState title={problem.title} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
     </div>

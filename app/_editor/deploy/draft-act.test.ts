@@ -57,15 +57,16 @@ function draft(form: Partial<DeployForm>, { quote, running, chains = [localChain
 }
 const termsOf = (act: ReturnType<typeof draft>) => (typeof act === 'object' && 'terms' in act ? act.terms : act)
 
-it('signs the second generation by default, with the gatekeepers as founders, no controller and the full history', () => {
-  expect(draft({})).toMatchObject({ text: { version: 3 }, founders: gatekeepers, terms: fullHistory })
+it('signs the second generation by default, with the gatekeepers as founders, no controller and 16 rounds', () => {
+  expect(draft({})).toMatchObject({ text: { version: 3 }, founders: gatekeepers, terms: runningTerms })
 })
 
-it('keeps a feed’s short history in an upgrade, and gives the first feed on a chain the full one', () => {
+it('keeps a feed’s history in an upgrade, and gives the first feed on a chain 16 rounds', () => {
+  expect(termsOf(draft({}, { running: fullHistory }))).toEqual(fullHistory)
   expect(termsOf(draft({}, { running: runningTerms }))).toEqual(runningTerms)
   const running = { ...runningTerms, targets: { write: [{ chain: LOCAL, contract: addressOfByte(9) }] } }
   expect(termsOf(draft({}, { running }))).toEqual(running)
-  expect(termsOf(draft({ targets: runningTerms.targets }, { running }))).toEqual(fullHistory)
+  expect(termsOf(draft({ targets: runningTerms.targets }, { running }))).toEqual(runningTerms)
 })
 
 it('signs the first generation where a chain lacks the second, unless that would drop operators or a takeover', () => {
@@ -122,7 +123,7 @@ it('signs a controller in lower case, and rejects a wrong checksum', () => {
 it('signs the chain’s gas multiplier for calls, and not for feeds', () => {
   const chains = [{ ...localChain, deliveryMultiplier: 4 }]
   const targets = { write: [{ chain: LOCAL, contract: addressOfByte(9) }] }
-  expect(termsOf(draft({}, { chains }))).toEqual(fullHistory)
+  expect(termsOf(draft({}, { chains }))).toEqual(runningTerms)
   expect(termsOf(draft({ targets }, { chains }))).toMatchObject({ chains: { [LOCAL]: { controller: zeroAddress, deliveryMultiplier: 4 } } })
 })
 

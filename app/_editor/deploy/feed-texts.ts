@@ -18,17 +18,29 @@ export const feedTexts = {
     'This is the first controller. Changing it, the history or the group creates a new feed. To hand over the existing feed, use Move feed on the deployment’s page.',
   history: (chain: string) => `History on ${chain}`,
   kinds: { last16: 'Last 16 rounds', full: 'Full history' },
-  price: (gas: string, amount: string | undefined) => `${gas} gas${amount === undefined ? '' : `, ${amount}`}`,
-  historyHelp: 'Prices are per write. Consumers that read old rounds, as for a TWAP, need the full history.',
+  historyHelp: 'Consumers that read old rounds, as for a TWAP, need the full history.',
+  choices: {
+    caption: (chain: string) => `Cost of each choice on ${chain}`,
+    choice: 'Choice',
+    gas: 'Gas per value',
+    year: 'Per year',
+    name: ({ group, keepsAll }: Record<'group' | 'keepsAll', boolean>) =>
+      `${group ? 'Group' : 'Separate'}, ${keepsAll ? 'full history' : '16 rounds'}`,
+    selected: ' (selected)',
+    values: (count: string) => `A year has about ${count} values, priced at today’s fees.`,
+    noYear: 'A year’s cost is unknown, because no schedule decides how often this workflow writes.',
+    due: (due: number, feeds: number) => `On average, ${due} of the ${feeds} feeds are due together.`,
+    basis: 'Thresholds are tried on simulated crypto prices.',
+  },
   group: {
     label: (chain: string) => `Write the feeds on ${chain} as a group`,
     labelOfOne: (chain: string) => `Write the feed on ${chain} through a group`,
     term: (chain: string) => `Feed group on ${chain}`,
     states: { on: 'Yes', off: 'No' },
-    saves: (grouped: string, separate: string) => `If all are due, each takes ${grouped} gas instead of ${separate}.`,
     together: (transactions: number) =>
-      `A run writes all feeds that are due in ${transactions === 1 ? 'one transaction' : `up to ${transactions} transactions`}.`,
-    costsMore: (gas: string | undefined) => `With one feed, each update costs ${gas === undefined ? '' : `${gas} `}more gas.`,
+      `A group writes all feeds that are due in ${transactions === 1 ? 'one transaction' : `up to ${transactions} transactions`}.`,
+    unsafe: 'It is not preselected here, because anyone can make a group’s report skip its last feed on this chain.',
+    costly: 'It is not preselected here, because its gas limit can make it cost more on this chain.',
     cost: {
       first: 'First run',
       oneDue: 'Run with 1 feed due',
@@ -36,7 +48,7 @@ export const feedTexts = {
       most: 'The maximum assumes that every feed is due in every run.',
       share: 'For a group, a later write is one feed’s share of a run in which all are due. The maximum assumes such runs.',
     },
-    freeze: 'The controller can freeze the group at once.',
+    freeze: 'Only a group can be frozen: its controller can stop all writes at once.',
     noFreeze:
       'Without a controller nobody can freeze the group. Adding one later creates another group, and gives the feeds new addresses.',
     controllerHelp: 'This account can freeze the group, and move it to another deployment with two days’ notice.',

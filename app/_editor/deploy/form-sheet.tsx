@@ -14,7 +14,7 @@ import { catalogueOf, type Graph, graphSchema, usesDemoData } from '@/engine/cor
 import type { ApplySettings } from '../backtest/backtest-sheet'
 import { isUntitled } from '../save/is-untitled'
 import { AdvancedSection } from './advanced/advanced-section'
-import { splitChainSettings } from './advanced/fold'
+import { placeOfConsumer, splitChainSettings } from './advanced/fold'
 import { ApproversSection } from './approvers/approvers-section'
 import type { OfferedChain } from './chain-terms'
 import { ChecksLine } from './checks/checks-line'
@@ -22,6 +22,7 @@ import type { DryRunControl, LastDryRun } from './checks/dry-run-check'
 import { useStressCheck } from './checks/stress-check'
 import { ConsequenceCount, ConsequencesSection } from './consequences/consequences-section'
 import { explainUnconfirmed, listConsequences } from './consequences/list-consequences'
+import { ConsumerSection } from './consumer/consumer-section'
 import type { DeployForm, FormContext } from './deploy-form'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
@@ -122,7 +123,7 @@ export function FormSheet(props: FormSheetProps) {
   const deploying = useDeploy(
     { graph, name, workflowId, revision, upgrade, runningGraph, calls: lastDryRun.calls, typed, onType, onSign, onFail, onDeployed },
     offered,
-    { chains: upgrade ? [] : purpose.linkedChains, hasOperators: focus === 'operators' },
+    { chains: upgrade ? [] : purpose.linkedChains, hasOperators: focus === 'operators', consumer: purpose.consumer },
   )
   const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
   const diagnostics = useWarnings(graph)
@@ -188,6 +189,7 @@ export function FormSheet(props: FormSheetProps) {
           {(isReplacing || focus === 'operators') && runBy}
           {focus === 'controller' && chainSettings}
           {focus === 'approvers' && <ApproversSection {...policy} context={context} />}
+          {placeOfConsumer(form, context) === 'forward' && <ConsumerSection {...policy} />}
           <ChecksLine
             graph={graph}
             lastDryRun={keepsTerms ? undefined : lastDryRun}

@@ -241,6 +241,7 @@ export const deployTexts = {
   closed: (stake: string) => `Closed. ${stake} test PHA were refunded.`,
   started: 'A run has started.',
   openRun: 'Open the run',
+  pauseText: 'Its feeds keep their last values until you resume it.',
   closeTitle: 'Close this deployment?',
   closeText: (stake: string) =>
     `The deployment stops permanently, and its stake of ${stake} test PHA is refunded. Its feed stays on chain but is no longer updated.`,

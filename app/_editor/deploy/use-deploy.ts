@@ -1,6 +1,7 @@
 'use client'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { toastProblem } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { signAct, THROWAWAY, useWallet, useWalletRequest } from '@/app/_features/wallet'
 import { expiryToSign } from '@/app/_features/wallet/act-time'
@@ -10,12 +11,15 @@ import { toast } from '@/app/_ui/overlays/toast'
 import { bricks } from '@/bricks'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
 import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf } from '@/engine/core'
+import { placeOfConsumer } from './advanced/fold'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
 import { typedAddresses } from './approvers/read-approvers'
 import { approverTexts } from './approvers/texts'
 import { useConfirmations } from './approvers/use-confirmations'
-import type { OfferedChain } from './chain-terms'
+import { isHistorySettled, type OfferedChain } from './chain-terms'
+import { readConsumer } from './consumer/consumer-draft'
+import { consumerTexts } from './consumer/texts'
 import {
   approversOfForm,
   type DeployForm,
@@ -83,7 +87,13 @@ export function useDeploy(
     return presetForm(initialForm(graph, settlements, chains, upgrade?.terms, runningGraph), preset, settlements, chains)
   })
   const callGas = useMemo(() => (compiled ? maxCallGasOf(compiled, catalogue) : undefined), [compiled])
-  const form: DeployForm = { ...(typed ?? initial), callGas, signer: account ? (upgrade?.owner ?? account.owner) : undefined }
+  const [cheaperAsGroup, setCheaperAsGroup] = useState<readonly string[]>([])
+  const form: DeployForm = {
+    ...(typed ?? initial),
+    callGas,
+    cheaperAsGroup,
+    signer: account ? (upgrade?.owner ?? account.owner) : undefined,
+  }
   const [stage, setStage] = useState<DeployPhase>({ phase: 'editing' })
   const [renewedMs, setRenewedMs] = useState(0)
   const walletRequest = useWalletRequest()
@@ -103,6 +113,7 @@ export function useDeploy(
   const { awaited } = useConfirmations(read, approversInForce)
   const awaitedText = awaited.length > 0 ? approverTexts.confirmations.awaited(awaited.length) : undefined
   const directory = useOperators(form.runBy !== 'workers')
+  const { consumer, error: consumerError } = readConsumer(placeOfConsumer(form, context) && form.consumer)
   const request =
     compiled && destinations.ok
       ? {
@@ -115,11 +126,25 @@ export function useDeploy(
           ...(upgrade ? { deployment: upgrade.id } : {}),
           ...(hasSubstrateTarget(destinations.terms.targets) ? { validityMs: form.validityMinutes * 60_000 } : {}),
           calls,
+          consumer,
         }
       : undefined
   // Once the signature is sent, a new quote would show the feed addresses of the owner’s next deployment.
   const isSent = stage.phase === 'sending' || stage.phase === 'done' || stage.phase === 'proposed'
-  const { quote, isQuoteLoading, problem, refresh } = useQuote(isSent ? undefined : request, [directory.fingerprint, ...awaited].join())
+  const {
+    quote: reply,
+    isQuoteLoading,
+    problem,
+    refresh,
+  } = useQuote(isSent ? undefined : request, [directory.fingerprint, ...awaited].join())
+  const settled: (string | undefined)[] = chains.filter((chain) => isHistorySettled(chain, upgrade?.terms)).map(({ id }) => id)
+  const quote = reply && {
+    ...reply,
+    warnings: reply.warnings.filter(({ code, chain }) => code !== 'short_history' || !settled.includes(chain)),
+  }
+  // A changed preselection changes the request, so signing waits for the quote with the new addresses.
+  const cheaper = quote?.costs.flatMap(({ chain, choices }) => (choices?.isGroupCheaper ? chain : [])) ?? []
+  if (stage.phase !== 'signing' && cheaper.join() !== cheaperAsGroup.join()) setCheaperAsGroup(cheaper)
   const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs, and with approvers a manual run would have to wait for them.
@@ -133,8 +158,16 @@ export function useDeploy(
     ? draftAct({ graph: named, form, chains, quote, hasQuoteFailed: problem !== undefined, account, isGone, upgrade, renewedMs })
     : { ok: false as const, missing: deployTexts.notCompiled }
 
+  /** An upgrade sends only a changed answer, so that it does not overwrite one that a colleague gave meanwhile. */
+  async function saveConsumer(id: string | undefined) {
+    if (!id || !consumer || (upgrade && JSON.stringify(form.consumer) === JSON.stringify(initial.consumer))) return
+    await callApi(routes.setConsumer, { params: { id }, body: { consumer } }).catch((error: unknown) =>
+      toastProblem(consumerTexts.notSaved)(toProblem(error)),
+    )
+  }
+
   async function sign() {
-    if (!draft.ok || !account || awaitedText) return
+    if (!draft.ok || !account || awaitedText || consumerError) return
     setStage({ phase: 'signing' })
     onSign?.()
     const signal = walletRequest.start()
@@ -154,6 +187,7 @@ export function useDeploy(
       const sent = await sendAct(body, approversInForce, () =>
         upgrade ? callApi(routes.upgradeDeployment, { params: { id: upgrade.id }, body }) : callApi(routes.deploy, { body }),
       )
+      await saveConsumer(sent.isDone ? sent.reply.id : upgrade?.id)
       onDeployed?.()
       if (!sent.isDone) {
         setStage({ phase: 'proposed', proposal: sent.proposal })
@@ -224,7 +258,7 @@ export function useDeploy(
     isQuoteLoading,
     quoteProblem: problem,
     refresh,
-    missing: draft.ok ? awaitedText : draft.missing,
+    missing: draft.ok ? (consumerError ?? awaitedText) : draft.missing,
     act: draft.ok ? draft.act : undefined,
     stage,
     sign,

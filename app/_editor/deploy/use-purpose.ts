@@ -4,6 +4,7 @@ import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { useWallet } from '@/app/_features/wallet'
 import type { Deployment, DeploymentSummary } from '@/app/_schemas'
+import { readLinkedConsumer } from './consumer/consumer-draft'
 import type { DeploySubject } from './use-deploy'
 
 /** The choice that creates a new deployment instead of upgrading one. */
@@ -24,6 +25,8 @@ export interface Purpose {
   hasOtherOwner: boolean
   /** The chains that the URL’s `chain` parameters preselect for a new deployment. */
   linkedChains: string[]
+  /** What reads the chosen deployment’s feeds. For a new deployment, it is the answer in the URL. */
+  consumer: Deployment['consumer']
   waiting: boolean
   problem: Problem | undefined
 }
@@ -61,6 +64,7 @@ export function usePurpose(workflowId: string | undefined, fixedDeploymentId?: s
     runningGraph: running?.graph,
     hasOtherOwner: active.length > choices.length,
     linkedChains: new URLSearchParams(globalThis.location?.search).getAll('chain'),
+    consumer: running ? running.consumer : readLinkedConsumer(new URLSearchParams(globalThis.location?.search)),
     waiting: (shouldQuery && deploymentsQuery.state === 'loading') || (chosen !== NEW && detail === undefined),
     problem: detail?.problem ?? (deploymentsQuery.state === 'failed' && shouldQuery ? deploymentsQuery.problem : undefined),
   }

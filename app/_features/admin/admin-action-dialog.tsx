@@ -3,15 +3,17 @@ import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { FormDialog } from '@/app/_client/form-dialog'
 import { useMutation } from '@/app/_client/use-mutation'
-import { refreshQueries } from '@/app/_client/use-query'
+import { refreshQueries, useQuery } from '@/app/_client/use-query'
 import { ownerAddress } from '@/app/_features/deployments/owner-name'
 import type { UsageRow } from '@/app/_schemas'
 import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
+import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatCount, shortenId } from '@/app/_ui/format'
 import { toast } from '@/app/_ui/overlays/toast'
+import { describeStop } from '@/engine/core'
 import { adminTexts } from './texts'
 
 const texts = adminTexts.order
@@ -28,6 +30,8 @@ export function AdminActionDialog({ order, onClose }: { order: AdminAction; onCl
   const [reason, setReason] = useState('')
   const [catchUp, setCatchUp] = useState(true)
   const [isSubmitted, setSubmitted] = useState(false)
+  const details = useQuery(routes.getDeployment, { params: { id: deployment.id } }, { enabled: action !== 'resume' })
+  const consumer = action !== 'resume' && details.state === 'ready' && details.data.consumer
   const lacksReason = action !== 'resume' && reason.trim() === ''
 
   const mutation = useMutation(
@@ -54,6 +58,11 @@ export function AdminActionDialog({ order, onClose }: { order: AdminAction; onCl
       onClose={onClose}
     >
       <KeyValue dense facts={factsOf(order)} />
+      {consumer && (
+        <ToneText tone="warn" className="text-xs">
+          {describeStop(consumer)}
+        </ToneText>
+      )}
       {action === 'resume' && !deployment.operatorStop?.ownerPaused && (
         <Checkbox checked={catchUp} onCheckedChange={setCatchUp} label={texts.resume.catchUp} />
       )}

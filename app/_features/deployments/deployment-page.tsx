@@ -5,6 +5,7 @@ import { routes } from '@/app/_client/api'
 import { ProblemState, StaleQueryBanner } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
 import { useSession } from '@/app/_client/use-session'
+import { ConsumedDeploymentContext } from '@/app/_editor/deploy/consumer/consumer-effect'
 import { DeploymentActions } from '@/app/_editor/deploy/deployment-actions'
 import { SafeSpenderContext } from '@/app/_editor/deploy/safe/revoke-reminder'
 import { HealthBadge } from '@/app/_features/health/health-badge'
@@ -53,7 +54,9 @@ export function DeploymentPage({ id }: { id: string }) {
     )
   return (
     <SafeSpenderContext value={query.data.usesSafe && query.data.id}>
-      <DeploymentBody deployment={query.data} reload={query.retry} banner={<StaleQueryBanner query={query} />} />
+      <ConsumedDeploymentContext value={query.data}>
+        <DeploymentBody deployment={query.data} reload={query.retry} banner={<StaleQueryBanner query={query} />} />
+      </ConsumedDeploymentContext>
     </SafeSpenderContext>
   )
 }

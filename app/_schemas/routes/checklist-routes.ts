@@ -1,5 +1,5 @@
 import * as allow from '../access'
-import { checklistSchema, waiverParams, waiverReplySchema, waiverRequestSchema } from '../checklist'
+import { checklistSchema, consumerAnswerSchema, waiverParams, waiverReplySchema, waiverRequestSchema } from '../checklist'
 import { deploymentParams } from '../deployments'
 import { defineRoute } from '../route'
 
@@ -12,6 +12,17 @@ export const checklistRoutes = {
     reply: checklistSchema,
     problems: ['deployment_unknown'],
     access: allow.deployment.viewers,
+  }),
+  setConsumer: defineRoute('PUT', 'deployments/{id}/consumer', {
+    tag: 'Deployments',
+    summary:
+      'Records what reads a deployment’s feeds. Its checklist and the quotes of its upgrades then check the feeds for that consumer.',
+    params: deploymentParams,
+    body: consumerAnswerSchema,
+    reply: consumerAnswerSchema,
+    problems: ['deployment_unknown'],
+    access: allow.deployment.editors,
+    audit: { title: 'Set a feed’s consumer', describe: ({ body }) => ({ detail: JSON.stringify(body.consumer) }) },
   }),
   waiveChecklistItem: defineRoute('PUT', 'deployments/{id}/checklist/{item}/waiver', {
     tag: 'Deployments',

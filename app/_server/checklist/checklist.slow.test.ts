@@ -62,6 +62,17 @@ test('a waiver needs the role that could fix the item, is audited, and can be un
   expect(await itemOf('sources')).toMatchObject({ state: 'open', waiver: null })
 })
 
+test('the consumer becomes an item once an editor names it, and everybody sees the answer', async () => {
+  const [editor, viewer] = [await member('Eve', 'editor'), await member('Val', 'viewer')]
+  const answer = { params: { id }, body: { consumer: { kind: 'morpho' } } }
+  expect(await root.does('getChecklist', { params: { id } })).toMatchObject({ consumer: null })
+  expect(await itemOf('consumer')).toBeUndefined()
+  expect(await viewer.tries('setConsumer', answer)).toBe('role_missing')
+  await editor.does('setConsumer', answer)
+  expect(await viewer.does('getChecklist', { params: { id } })).toMatchObject(answer.body)
+  expect(await itemOf('consumer')).toMatchObject({ state: 'done', summary: 'Morpho can read the feed.' })
+})
+
 test('a waiver does not return after its item was fixed', async () => {
   await root.does('waiveChecklistItem', await waiverOf('budget'))
   await root.does('saveBudget', { params: { chain: CHAIN }, body: { kind: 'deployment', of: id, weiPerDay: '1000' } })
@@ -99,7 +110,17 @@ test('an owner with a key file empties the checklist, and the command then exits
   const waived = ['sources', 'operators', 'approvers', 'gas', 'budget', 'monitor'].flatMap((item) => ['--waive', item])
   expect(await checklist(...waived, '--reason', 'A testnet', '--json')).toBe(0)
   expect(JSON.parse(log.mock.lastCall?.[0])).toEqual({ ok: true, id: own, items: await read(own) })
+  for (const answer of ['maker', 'aave,max-age=1h', 'own,decimals=x']) expect(await checklist('--consumer', answer)).toBe(2)
+  expect(await checklist('--consumer', 'own,max-age=30m,decimals=18,history=full')).toBe(1)
+  expect((await itemOf('consumer', own))?.findings).toHaveLength(3)
+  expect(await checklist('--consumer', 'none')).toBe(0)
+  expect(await checklist('--consumer', 'aave')).toBe(0)
   expect(await checklist('--unwaive', 'budget')).toBe(1)
+
+  expect(await phat('deploy', file, '--stake', '1234')).toBe(0)
+  expect(await root.does('getDeployment', { params: { id: own } })).toMatchObject({ version: 2, consumer: { kind: 'aave' } })
+  expect(await phat('deployments', 'pause', own)).toBe(0)
+  expect(console.error).toHaveBeenLastCalledWith(expect.stringContaining('Pause the market too'))
 }, 120_000)
 
 test('a source that multiplies several markets is named once a run can be replayed', async () => {

@@ -1,5 +1,6 @@
 import { checklistRiskSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { listConsumerNotes } from '@/engine/core'
 import { ADMIN_ITEMS, checklistOf, coversRisks } from '@/engine/server'
 import { callerOf } from '../access/caller'
 import { requireRole, roleOn } from '../access/roles'
@@ -31,13 +32,24 @@ export async function getChecklist({ params: { id } }: Call<'getChecklist'>, req
   for (const { item, createdMs } of rows)
     if (items.some((one) => one.id === item && one.state === 'done'))
       await database().checklistWaiver.deleteMany({ where: { deploymentId: id, item, createdMs } })
+  const { consumer = null, feeds = [] } = facts
   return {
+    ...(feeds.length > 0 && { consumer, ...(consumer && { consumerNotes: listConsumerNotes(consumer) }) }),
     items: items.map(({ waiver, ...item }) => ({
       ...item,
       needsAdmin: ADMIN_ITEMS.includes(item.id),
       waiver: waiver && { reason: waiver.reason, by: waiver.by, atMs: waiver.atMs },
     })),
   }
+}
+
+/** Records what reads a deployment’s feeds, or removes that answer. @throws {Fault} `deployment_unknown`. */
+export async function setConsumer({ params: { id }, body: { consumer } }: Call<'setConsumer'>): Reply<'setConsumer'> {
+  await findDeployment(database(), id)
+  const where = { deploymentId: id }
+  if (consumer) await database().feedConsumer.upsert({ where, create: { ...where, consumer }, update: { consumer } })
+  else await database().feedConsumer.deleteMany({ where })
+  return { consumer }
 }
 
 /** Accepts an item’s current risks, if the caller has seen them all. @throws {Fault} `deployment_unknown`, `checklist_changed`. */

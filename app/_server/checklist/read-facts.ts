@@ -5,6 +5,7 @@ import { addressOf, readBundle, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { viewDeployment } from '../deployments/deployments'
+import { listConsumedFeeds } from '../deployments/warnings/consumer-warnings'
 import { installation, isEmbeddedChain } from '../installation'
 import { isThrowawayKey } from '../owners/key-origin'
 import { withTerms } from '../queries/deployment-rows'
@@ -33,6 +34,8 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
   return {
     ...{ ...safeguards, chains, approvers, channel, safeFindings },
     nowMs: Date.now(),
+    consumer: deployment.consumer,
+    feeds: listConsumedFeeds({ content, terms }, deployment.targets).filter(({ chain }) => chainIds.includes(chain)),
     versionMs: version.createdMs,
     owner: { key: deployment.owner, isThrowaway },
     operators: operatorFactsOf(deployment),

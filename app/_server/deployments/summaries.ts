@@ -1,6 +1,7 @@
 import type { DeploymentHealth } from '@/app/_schemas'
 import { type Database, database } from '../database'
 import { installation } from '../installation'
+import { findConsumers } from '../queries/consumer-rows'
 import { toSummaries } from '../queries/deployment-rows'
 import { findUngranted } from '../safe-grants/find-ungranted'
 import { findFailureStreaks, withFailureStreak } from './failure-streaks'
@@ -32,16 +33,18 @@ export async function summarize(
   knownHealth?: ReadonlyMap<string, DeploymentHealth>,
 ) {
   const ids = rows.map(({ id }) => id)
-  const [summaries, healthById, gas, recoveries] = await Promise.all([
+  const [summaries, healthById, gas, recoveries, consumers] = await Promise.all([
     toSummaries(db, rows).then((stored) => withOutdatedBricks(db, stored)),
     knownHealth ?? findHealth(ids),
     findGasSpent(db, ids),
     ids.length > 0 ? installation().recoverability(ids) : undefined,
+    findConsumers(db, ids),
   ])
   return summaries.map((summary) => {
     const health = healthById.get(summary.id)
     if (!health) throw new Error(`Deployment ${summary.id} has no health.`)
     const recovery = recoveries?.get(summary.id)
-    return { ...summary, health, ...splitSpending(gas.get(summary.id) ?? []), ...(recovery && { recovery }) }
+    const consumer = consumers.get(summary.id)
+    return { ...summary, health, ...splitSpending(gas.get(summary.id) ?? []), ...(recovery && { recovery }), ...(consumer && { consumer }) }
   })
 }

@@ -16,7 +16,6 @@ import {
   hasAnchorV2,
   intrinsicGas,
   isGroupCostly,
-  minFeedsToGroup,
   NO_SURCHARGES,
   phatFeedDeployed,
   readForkRules,
@@ -32,6 +31,8 @@ import {
 import { catalogue } from '../catalogue'
 import { readMetering } from '../chains/read-metering'
 import { ANSWER_WORK } from '../estimates/answer-work'
+import { scheduleOf } from '../estimates/estimate'
+import { compareFeedChoices } from '../estimates/feed-choices/compare-choices'
 
 type Hex = `0x${string}`
 
@@ -142,7 +143,7 @@ async function simulateOnChain(slot: Slot, chain: Chain, nativeSymbol: string, c
   const signed = await chainTermsOf(chain, context)
   const terms = signed ? { chains: { [slot.chain]: signed } } : {}
   const { to, isFeed } = receiverOf(slot, terms, context)
-  const group = isFeed && signed?.group ? { ...signed, feeds: Math.max(countFeedsOn(slot.chain, context), 1) } : undefined
+  const group = isFeed && signed?.group ? { ...signed, feeds: Math.max(feedNodesOn(slot.chain, context).length, 1) } : undefined
   const key = { deployment: deployment ?? NO_DEPLOYMENT }
   const from = group ? groupAddress({ ...key, ...group }) : forwarderAddress({ ...key, anchor: anchorOf(terms, chain.settings) })
   const priceOf = await readWritePricer(chain, context)
@@ -211,14 +212,17 @@ const chainTermsOf = oncePerRequest(async (chain, context): Promise<ChainTerms |
   const { id, gas } = chain.settings
   if (!(terms ? terms.chains : await hasAnchorV2(chain))) return undefined
   if (terms?.chains?.[id]) return terms.chains[id]
-  const [[gasPriceWei, , metering], rules] = await Promise.all([readPrices(chain, context), readForkRules(chain)])
+  const [[gasPriceWei, surcharges, metering], rules] = await Promise.all([readPrices(chain, context), readForkRules(chain)])
   const forkGas = rules ? forkGasOf(chain.settings, rules, gasPriceWei) : undefined
-  const minFeeds = minFeedsToGroup(metering, context.committee, forkGas?.groupMultiplier ?? gas.deliveryMultiplier)
-  const saves = minFeeds !== null && countFeedsOn(id, context) >= minFeeds && !isGroupCostly(id, gas.deliveryMultiplier)
-  const group = !terms && saves && !(await chain.isRevive())
+  const { content, committee: n } = context
+  const nodes = feedNodesOn(id, context)
+  const prices = { metering, gasPriceWei, surcharges, groupMultiplier: forkGas?.groupMultiplier ?? gas.deliveryMultiplier }
+  const mayGroup = nodes.length > 1 && !isGroupCostly(id, gas.deliveryMultiplier) && !(await chain.isRevive())
+  const group =
+    mayGroup && compareFeedChoices({ content, nodes, n, ...scheduleOf(content, catalogue, Date.now()), ...prices }).isGroupCheaper
   const writes = { targets: assumedTargets(id, context), group, callGas: maxCallGasOf(context.content, catalogue), signed: undefined }
   const deliveryMultiplier = chooseDeliveryMultiplier({ id, ...gas, forkGas }, writes)
-  return { controller: ZERO_ADDRESS, keepsAll: true, ...(group && { group }), deliveryMultiplier }
+  return { controller: ZERO_ADDRESS, ...(group && { group }), deliveryMultiplier }
 })
 
 /** Returns each write’s targets. A write without one goes to `chain`, which the dry run has assumed. */
@@ -230,10 +234,10 @@ function assumedTargets(chain: string, { graph, content, terms }: SimulationCont
   return Object.fromEntries(content.settlements.map((point) => [point.node, targetsOf(point)]))
 }
 
-const countFeedsOn = (chain: string, context: SimulationContext): number =>
-  Object.values(assumedTargets(chain, context)).filter((targets) =>
-    targets.some((target) => target.chain === chain && (target.contract === 'feed' || target.feed)),
-  ).length
+const feedNodesOn = (chain: string, context: SimulationContext): string[] =>
+  Object.entries(assumedTargets(chain, context)).flatMap(([node, targets]) =>
+    targets.some((target) => target.chain === chain && (target.contract === 'feed' || target.feed)) ? node : [],
+  )
 
 /** Returns the address that a slot is written to. A feed’s address is derived from the deployment, and any other comes from the graph. */
 function receiverOf(

@@ -1,4 +1,4 @@
-import type { ChainCost, ChainInfo, DeploymentTarget } from '@/app/_schemas'
+import type { ChainCost, ChainInfo, DeploymentTarget, FeedChoices } from '@/app/_schemas'
 import type { BundleContent, ChainTerms, DeploymentTerms } from '@/engine/core'
 import {
   costWei,
@@ -20,6 +20,7 @@ import {
 } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { ANSWER_WORK, CREATION_WORK } from './answer-work'
+import { compareFeedChoices } from './feed-choices/compare-choices'
 
 const DAY_MS = 86_400_000
 const MONTH_DAYS = 30
@@ -55,7 +56,8 @@ export interface CostInputs {
 export function costsOf(inputs: CostInputs, chains: readonly ChainInfo[]): ChainCost[] {
   return chains.flatMap((chain) => {
     const targets = inputs.targets.filter((target) => target.chain === chain.id)
-    return targets.length === 0 ? [] : [costOn(chain, { ...inputs, targets })]
+    const choices = inputs.chains && feedChoicesOn(chain, { ...inputs, targets })
+    return targets.length === 0 ? [] : [{ ...costOn(chain, { ...inputs, targets }), ...(choices && { choices }) }]
   })
 }
 
@@ -71,6 +73,21 @@ type PricedChain = Pick<
   ChainInfo,
   'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer' | 'deliveryMultiplier' | 'forkGas'
 >
+
+/** Compares the ways to write the feeds among the targets, which must all be on one chain. Returns undefined if there are none. */
+export function feedChoicesOn(chain: PricedChain, inputs: CostInputs): FeedChoices | undefined {
+  const { id, gasPriceWei, forkGas, deliveryMultiplier } = chain
+  const nodes = inputs.targets.flatMap(({ node, feed }) => (feed ? node : []))
+  if (nodes.length === 0) return undefined
+  return compareFeedChoices({
+    ...inputs,
+    nodes,
+    metering: inputs.meterings?.get(id) ?? { id },
+    groupMultiplier: forkGas?.groupMultiplier ?? deliveryMultiplier,
+    gasPriceWei: gasPriceWei === null ? null : BigInt(gasPriceWei),
+    surcharges: inputs.surcharges.get(id),
+  })
+}
 
 /** Estimates the costs on one chain. All the given targets must be on that chain. */
 export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {

@@ -29,11 +29,13 @@ import { evmPartOf } from '../deployments/evm-part'
 import { policyViewOf } from '../deployments/policy-view'
 import { viewTargets } from '../deployments/target-views'
 import { approverKeyWarnings } from '../deployments/warnings/approver-key-warnings'
+import { withConsumerWarnings } from '../deployments/warnings/consumer-warnings'
 import { readFinalityWarnings } from '../deployments/warnings/finality-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from '../deployments/warnings/terms-warnings'
 import { installation } from '../installation'
 import { readOwner } from '../owners/owners'
 import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
+import { findConsumers } from '../queries/consumer-rows'
 import { checkDraftGrants, exposureWarnings, findingWarnings, presentGrants } from '../safe-grants/check-grants'
 import { countEligible } from '../simulator/network'
 import { budgetWarnings } from './budget-warnings'
@@ -65,7 +67,7 @@ const PRICE_MS = 1_500
  * `target_no_feed`.
  */
 export async function quote(
-  { body: { graph, owner: key, deployment, calls = {}, validityMs, ...requested } }: RouteCall<typeof routes.quote>,
+  { body: { graph, owner: key, deployment, calls = {}, validityMs, consumer, ...requested } }: RouteCall<typeof routes.quote>,
   request: Request,
 ): Promise<Quote> {
   const { id: bundleId, content } = bundleToDeploy(graph)
@@ -159,6 +161,8 @@ export async function quote(
     ),
   ])
   const replaced = running ? { content: running.bundle.content, terms: running.terms } : undefined
+  const [stored] = (await findConsumers(database(), deployment ? [deployment] : [])).values()
+  const general = termsWarnings({ content, terms }, replaced, chainFacts)
   return {
     instance,
     bundleId,
@@ -210,7 +214,7 @@ export async function quote(
         terms: before.act.terms,
       },
     warnings: [
-      ...termsWarnings({ content, terms }, replaced, chainFacts),
+      ...withConsumerWarnings(general, { content, terms, consumer }, replaced && { ...replaced, consumer: stored }, views),
       ...(await readFinalityWarnings(content, terms)),
       ...floorWarnings(content, {
         calls,

@@ -1,6 +1,7 @@
 /** The consequences of a new version. This is an entry point of its own, because it loads every brick. */
 
 export { type Consequence, type ConsequenceText, consequenceKey, splitFirstSentence } from './consequence'
+export { fallGuardsOf } from './fall-guards'
 export { changesWriter, listFeedChanges } from './feed-changes'
 export { feedNameWarnings } from './feed-name-warnings'
 export {

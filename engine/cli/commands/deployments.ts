@@ -35,6 +35,7 @@ const OPTIONS = {
   waive: { type: 'string', multiple: true },
   unwaive: { type: 'string', multiple: true },
   'alert-channel': { type: 'string' },
+  consumer: { type: 'string' },
   reason: { type: 'string' },
   out: { type: 'string' },
   'catch-up': { type: 'boolean', default: false },
@@ -65,7 +66,7 @@ phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
-phat deployments checklist ID|FILE [--key-file KEY] [--waive ITEM --reason TEXT] [--unwaive ITEM]
+phat deployments checklist ID|FILE [--key-file KEY] [--consumer NAME] [--waive ITEM --reason TEXT] [--unwaive ITEM]
 phat deployments safe ID|FILE [--key-file KEY] [--out DIR]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
@@ -112,6 +113,8 @@ The installation may have withheld an approved version from the nodes. If that v
   --for DURATION        how long the ranges pass, up to 7d (default: 6h, or 48h if the release starts no run)
   --item ITEM           an open item as items prints it, such as 12 or 12/0
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
+  --consumer NAME       with checklist, record what reads the feeds: aave, morpho, compound, euler, liquity-v1, liquity-v2 or own; none removes the answer
+                        Details follow after commas, as in euler,max-age=2h or own,max-age=2h,decimals=18,history=full
   --waive ITEM          accept a checklist item, such as backup, until it gets worse; repeatable
   --reason TEXT         why it is waived, in up to 200 characters
   --unwaive ITEM        undo a waiver; repeatable
@@ -133,6 +136,7 @@ The installation may have withheld an approved version from the nodes. If that v
       throw new UsageError('--pair, --margin and --for apply only to release.')
     if (verb !== 'checklist' && (values.waive ?? values.unwaive ?? values.reason ?? values['alert-channel']) !== undefined)
       throw new UsageError('--waive, --unwaive, --reason and --alert-channel apply only to checklist.')
+    if (values.consumer !== undefined && verb !== 'checklist') throw new UsageError('--consumer applies only to checklist.')
     if (values['catch-up'] && verb !== 'resume') throw new UsageError('--catch-up applies only to resume.')
     if (verb === 'list' && rest.length === 0) {
       if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')

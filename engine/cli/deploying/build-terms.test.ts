@@ -98,6 +98,13 @@ test('a group is suggested only where it saves gas, and the command line has not
     grouping: { groupedGas, separateGas: 73_500, transactions: 1 },
   }))
   expect(suggestGroups(costs, { group: new Map([['eip155:2', false]]) })).toEqual([expect.stringContaining('--group eip155:0=on')])
+  const choices = { dueTogether: 1.2, valuesPerYear: null, isGroupCheaper: false, options: [] }
+  expect(
+    suggestGroups(
+      costs.map((cost) => ({ ...cost, choices })),
+      { group: new Map() },
+    ),
+  ).toEqual([])
 })
 
 test('a custom brick’s id sets the chain of all its feeds, and a pair that is added later gets that chain', () => {

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { CHECKLIST_ITEMS, type ChecklistItemId } from '../../protocol/health/checklist/items'
+import { CONSUMER_KINDS } from '../../protocol/health/consumers/table'
 import type { InputOf, ReplyOf } from '../../sdk/client'
 import { EXIT, UsageError } from '../command'
 import { connect, type REMOTE_OPTIONS, warnIfUnencrypted } from '../remote'
@@ -7,9 +8,10 @@ import { readSecretFile } from '../secret-file'
 import { oneLine } from '../terminal/safe-console'
 import { selectDeployment } from './control-deployment'
 import { readId } from './options'
+import { readConsumerOption } from './read-consumer'
 import { type KEY_OPTIONS, readKey } from './read-key'
 
-type Option = keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS | 'name' | 'reason' | 'alert-channel'
+type Option = keyof typeof REMOTE_OPTIONS | keyof typeof KEY_OPTIONS | 'name' | 'reason' | 'alert-channel' | 'consumer'
 type Values = { [Name in Option]?: string } & { waive?: string[]; unwaive?: string[]; json: boolean }
 
 const UPGRADE = 'phat deploy FILE --deployment ID --key-file KEY'
@@ -43,6 +45,7 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
   const [waive, unwaive, reason] = [(values.waive ?? []).map(readItem), (values.unwaive ?? []).map(readItem), values.reason?.trim() ?? '']
   if (waive.length > 0 !== (reason !== '')) throw new UsageError('--waive and --reason need each other.')
   if (waive.some((item) => unwaive.includes(item))) throw new UsageError('--waive and --unwaive name the same item.')
+  const answer = values.consumer === undefined ? undefined : { consumer: readConsumerOption(values.consumer) }
   const hasKey = values['key-file'] !== undefined
   if (!hasKey && (values.name !== undefined || !idOrFile?.startsWith('0x')))
     throw new UsageError('Specify the deployment’s id, or else --key-file.')
@@ -55,17 +58,20 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
     warnIfUnencrypted(session.url, 'alert channel')
     await session.client.putNoticePlace({ params: { of: id }, body: readChannel(values['alert-channel']) })
   }
-  const read = async () => (await client.getChecklist({ params: { id } })).items
+  if (answer) await client.setConsumer({ params: { id }, body: answer })
+  const read = () => client.getChecklist({ params: { id } })
   for (const item of unwaive) await client.deleteChecklistWaiver({ params: { id, item } })
-  for (const { id: item, state, findings } of waive.length > 0 ? await read() : [])
+  for (const { id: item, state, findings } of waive.length > 0 ? (await read()).items : [])
     if (waive.includes(item) && state !== 'done') await client.waiveChecklistItem({ params: { id, item }, body: { reason, findings } })
-  const items = await read()
+  const { items, consumer, consumerNotes = [] } = await read()
   const open = items.filter(({ state }) => state === 'open').length
   if (values.json) console.log(JSON.stringify({ ok: open === 0, id, items }))
   else if (items.length === 0)
     console.log('This deployment has no checklist: it is closed, or writes to no chain other than the local ones.')
   else {
     for (const item of items) printItem(item, id)
+    if (consumer === null) console.log(`\nTo check the feeds for what will read them, add: --consumer ${CONSUMER_KINDS.join('|')}`)
+    if (consumerNotes.length > 0) console.log(`\n${consumerNotes.map((note) => oneLine(note)).join('\n')}`)
     console.log(open === 0 ? '\nNothing is open.' : `\n${open} open. To accept a risk, add: --waive ITEM --reason TEXT`)
   }
   return open === 0 ? EXIT.ok : EXIT.different

@@ -3,6 +3,8 @@ import { ownerActSchema, type ReleaseAct, type RetryAct } from '../../protocol/d
 import { needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
+import { describeStop } from '../../protocol/health/consumers/effects'
+import { CONSUMER_KINDS } from '../../protocol/health/consumers/table'
 import type { Client } from '../../sdk/client'
 import { type Proposal, propose } from '../approving/propose'
 import { UsageError } from '../command'
@@ -100,6 +102,10 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
       console.error('Warning: without --catch-up, the chain events of the pause start no runs. An open item names their blocks.')
     const limit = action === 'resume' && !changed && deployment.runtimeWarnings?.find(({ code }) => code === 'node_request_limit')
     if (limit) console.error(`Warning: ${limit.message} ${limit.remedy}`)
+    // A later release may know more kinds of consumer, which must not keep an owner from pausing.
+    const { consumer } = deployment
+    if (consumer && action !== 'resume' && !changed)
+      console.error(`Warning: ${describeStop(CONSUMER_KINDS.includes(consumer.kind) ? consumer : undefined)}`)
     if (proposeAct) return { proposal: await proposeAct() }
     changed = true
     await client[`${action}Deployment`](sign())

@@ -128,11 +128,11 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
 
 /** Suggests a feed group for each chain on which it would save gas, unless the command line has decided. */
 export const suggestGroups = (
-  costs: readonly Pick<ReplyOf<'quote'>['costs'][number], 'chain' | 'grouping'>[],
+  costs: readonly Pick<ReplyOf<'quote'>['costs'][number], 'chain' | 'grouping' | 'choices'>[],
   { group }: Pick<TermsOverrides, 'group'>,
 ): string[] =>
-  costs.flatMap(({ chain, grouping }) =>
-    grouping && grouping.groupedGas < grouping.separateGas && !group.has(chain)
+  costs.flatMap(({ chain, grouping, choices }) =>
+    grouping && (choices?.isGroupCheaper ?? grouping.groupedGas < grouping.separateGas) && !group.has(chain)
       ? `With --group ${chain}=on, a run writes the feeds on that chain together. If all are due, each takes ${grouping.groupedGas} gas instead of ${grouping.separateGas}. Adding it later changes their addresses.`
       : [],
   )

@@ -6,13 +6,14 @@ import { formatCount } from '@/app/_ui/format'
 import type { SettlementPoint } from '@/engine/core'
 import { ApproversSection } from '../approvers/approvers-section'
 import { countApprovers } from '../approvers/proposal-texts'
+import { ConsumerSection } from '../consumer/consumer-section'
 import { approversOfForm, DEFAULT_CONFIDENCE, type FormContext, generationFor, mayRewindState, readStake } from '../deploy-form'
 import { FeedSettingsSection } from '../sections/feed-settings-section'
 import { CommitteeSection, ConfidenceSection, type PolicyProps, StakeSection } from '../sections/policy-sections'
 import { SubstrateSection } from '../substrate/substrate-section'
 import { deployTexts as texts } from '../texts'
 import { DetailsSection } from './details-section'
-import { needsAttention, splitChainSettings } from './fold'
+import { needsAttention, placeOfConsumer, splitChainSettings } from './fold'
 import { RegionsSection } from './regions-section'
 import { RequestRateSection } from './request-rate-section'
 import { StateSection } from './state-section'
@@ -58,6 +59,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
       </h3>
       {isOpen && (
         <>
+          {placeOfConsumer(form, context) === 'folded' && <ConsumerSection {...policy} />}
           {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: folded }} />}
           <SubstrateSection {...policy} chains={folded} isThrowaway={false} />
           <TakeoverSection {...policy} settlements={settlements} chains={context.chains} generation={generation} />

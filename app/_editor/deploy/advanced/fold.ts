@@ -1,7 +1,8 @@
 import { isTrialChain } from '@/app/_format/chain-names'
 import type { Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
-import { type OfferedChain, readAccount } from '../chain-terms'
+import { countFeedsOn, type OfferedChain, readAccount } from '../chain-terms'
+import { readConsumer } from '../consumer/consumer-draft'
 import { approversOfForm, type DeployForm, type FormContext, mayRewindState } from '../deploy-form'
 import { lacksWorkers, stakeError } from '../sections/policy-sections'
 import { controllerText, readController } from '../substrate/substrate-terms'
@@ -24,6 +25,13 @@ export function splitChainSettings(
   return { forward, folded: chains.filter((chain) => !forward.includes(chain)) }
 }
 
+/** The question about the consumer comes forward when a real chain gets its first feeds. It is not asked without a feed on an EVM chain. */
+export function placeOfConsumer({ targets }: DeployForm, { chains, running }: FormContext): 'forward' | 'folded' | undefined {
+  const withFeeds = splitByFamily(chains).evm.filter(({ id }) => countFeedsOn(id, targets).all > 0)
+  if (withFeeds.length === 0) return undefined
+  return withFeeds.some((chain) => !isTrialChain(chain) && countFeedsOn(chain.id, running?.targets ?? {}).all === 0) ? 'forward' : 'folded'
+}
+
 /** Whether a setting under Advanced has an error or a warning, or lacks a required value. The section cannot be folded then. */
 export function needsAttention(form: DeployForm, quote: Quote | undefined, context: FormContext): boolean {
   const targets = Object.values(form.targets).flat()
@@ -37,6 +45,7 @@ export function needsAttention(form: DeployForm, quote: Quote | undefined, conte
   return (
     stakeError(form, quote) !== undefined ||
     lacksWorkers(form, quote) ||
+    (placeOfConsumer(form, context) === 'folded' && readConsumer(form.consumer).error !== undefined) ||
     (context.focus !== 'approvers' && !approversOfForm(form, context).ok) ||
     (form.state !== 'keep' && mayRewindState(form, context.running)) ||
     evm.some(({ id }) => isWarned(id) || readAccount(form.chains[id]?.controller ?? '') === undefined) ||

@@ -45,6 +45,6 @@ export const consequenceTexts = {
   }),
   remedies: {
     no_controller: 'Enter a controller below. Adding one later changes the address.',
-    short_history: 'Choose Full history below. Changing that later changes the address.',
+    short_history: 'Say below what will read the feed, or choose Full history. Changing that later changes the address.',
   },
 } as const

@@ -1,18 +1,16 @@
 import { zeroAddress } from 'viem'
-import { centsOf, formatCents, formatWei } from '@/app/_format/gas'
 import type { ChainCost } from '@/app/_schemas'
 import { Checkbox } from '@/app/_ui/controls/checkbox'
 import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
-import { KeyValue } from '@/app/_ui/display/key-value'
-import { formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { answerTexts } from '../answer-texts'
-import { type ChainDraft, countFeedsOn, DEFAULT_CHAIN, hasGroupOn, hasRouterOn, readAccount } from '../chain-terms'
+import { type ChainDraft, countFeedsOn, DEFAULT_CHAIN, hasGroupOn, hasRouterOn, keepsAllOn, readAccount } from '../chain-terms'
 import type { FormContext } from '../deploy-form'
 import { feedTexts as texts } from '../feed-texts'
+import { FeedChoiceCosts } from './feed-choice-costs'
 import type { PolicyProps } from './policy-sections'
 
 const KINDS = ['last16', 'full'] as const
@@ -26,6 +24,8 @@ export function FeedSettingsSection({ form, change, quote, context: { chains, ru
       name,
       feeds: countFeedsOn(id, form.targets),
       hasGroup: hasGroupOn({ id, ...facts }, form, running),
+      keepsAll: keepsAllOn(id, form),
+      groupRisk: facts.isGroupUnsafe ? texts.group.unsafe : facts.isGroupCostly ? texts.group.costly : undefined,
       hasRouter: hasRouterOn(id, form.targets),
     }))
     .filter(({ feeds, hasRouter }) => feeds.all > 0 || hasRouter)
@@ -56,6 +56,9 @@ interface ChainSettingsProps {
   name: string
   feeds: ReturnType<typeof countFeedsOn>
   hasGroup: boolean
+  /** Why a group is never preselected on this chain. */
+  groupRisk: string | undefined
+  keepsAll: boolean
   hasRouter: boolean
   /** The running version has a router here, whose address depends on the controller. */
   isLocked: boolean
@@ -64,10 +67,9 @@ interface ChainSettingsProps {
   onChange: (draft: ChainDraft) => void
 }
 
-function ChainSettings({ name, feeds, hasGroup, hasRouter, isLocked, draft, cost, onChange }: ChainSettingsProps) {
+function ChainSettings({ name, feeds, hasGroup, groupRisk, keepsAll, hasRouter, isLocked, draft, cost, onChange }: ChainSettingsProps) {
   const hasFeed = feeds.own > 0
   const controller = readAccount(draft.controller)
-  const history = cost?.history
   const help = [...(hasRouter ? [answerTexts.router] : []), ...(hasFeed ? [texts] : hasGroup && feeds.all > 0 ? [texts.group] : [])]
     .map(({ noController, controllerHelp }) => (controller === zeroAddress ? noController : controllerHelp))
     .join(' ')
@@ -95,16 +97,10 @@ function ChainSettings({ name, feeds, hasGroup, hasRouter, isLocked, draft, cost
           </p>
           <Segmented
             label={texts.history(name)}
-            value={draft.keepsAll ? 'full' : 'last16'}
+            value={keepsAll ? 'full' : 'last16'}
             options={KINDS.map((value) => ({ value, label: texts.kinds[value] }))}
             onValueChange={(kind) => onChange({ ...draft, keepsAll: kind === 'full' })}
           />
-          {history && (
-            <KeyValue
-              dense
-              facts={KINDS.map((kind) => ({ id: kind, name: texts.kinds[kind], value: formatWriteCost(history[kind], cost), mono: true }))}
-            />
-          )}
           <p className="text-2xs text-ink-3">{texts.historyHelp}</p>
         </div>
       )}
@@ -116,22 +112,12 @@ function ChainSettings({ name, feeds, hasGroup, hasRouter, isLocked, draft, cost
             onCheckedChange={(group) => onChange({ ...draft, group })}
           />
           <p className="text-2xs text-ink-3">
-            {describeGroupCost(feeds.all, cost?.grouping)} {controller === zeroAddress ? texts.group.noFreeze : texts.group.freeze}
+            {feeds.all > 1 && texts.group.together(cost?.grouping?.transactions ?? 1)} {texts.group.freeze}{' '}
+            {hasGroup && controller === zeroAddress && texts.group.noFreeze} {groupRisk}
           </p>
         </div>
       )}
+      {cost && <FeedChoiceCosts cost={cost} feeds={feeds.all} group={hasGroup} keepsAll={hasFeed ? keepsAll : undefined} />}
     </div>
   )
-}
-
-function describeGroupCost(feeds: number, grouping: ChainCost['grouping']): string {
-  if (feeds === 1) return texts.group.costsMore(grouping && formatCount(grouping.groupedGas - grouping.separateGas))
-  const saving = grouping ? [texts.group.saves(formatCount(grouping.groupedGas), formatCount(grouping.separateGas))] : []
-  return [texts.group.together(grouping?.transactions ?? 1), ...saving].join(' ')
-}
-
-function formatWriteCost({ gasPerWrite, weiPerWrite }: NonNullable<ChainCost['history']>['full'], { symbol, coinUsd }: ChainCost): string {
-  if (weiPerWrite === null) return texts.price(formatCount(gasPerWrite), undefined)
-  const cents = coinUsd === null ? 0n : centsOf(weiPerWrite, coinUsd)
-  return texts.price(formatCount(gasPerWrite), cents > 0n ? formatCents(cents) : `${formatWei(weiPerWrite)} ${symbol}`)
 }

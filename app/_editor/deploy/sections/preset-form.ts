@@ -1,11 +1,13 @@
-import type { SettlementPoint } from '@/engine/core'
+import type { Consumer, SettlementPoint } from '@/engine/core'
 import type { OfferedChain } from '../chain-terms'
+import { draftOfConsumer } from '../consumer/consumer-draft'
 import { chainsFor, type DeployForm } from '../deploy-form'
 
 /** What the link or button that opened the sheet has chosen already. */
 export interface FormPreset {
   chains: readonly string[]
   hasOperators: boolean
+  consumer?: Consumer | undefined
 }
 
 /** Points each write at those of the preset chains that it can use. A contract’s address is never copied to another chain. */
@@ -25,5 +27,10 @@ export function presetForm(
       })
     if (drafts.length > 0) targets[point.node] = drafts
   }
-  return { ...form, targets, runBy: preset.hasOperators ? 'operators' : form.runBy }
+  return {
+    ...form,
+    targets,
+    consumer: preset.consumer && draftOfConsumer(preset.consumer),
+    runBy: preset.hasOperators ? 'operators' : form.runBy,
+  }
 }

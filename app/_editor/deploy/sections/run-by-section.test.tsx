@@ -71,11 +71,17 @@ it('draws only from bonded operators that are online, and says what a bond does 
   expect(show({ runBy: 'pool' }, { list: { operators: [], pool: null } })).toContain('has no open pool')
 })
 
-it('prices both histories, and says what no controller means', () => {
-  const history = { last16: { gasPerWrite: 84_000, weiPerWrite: '84000000000000' }, full: { gasPerWrite: 101_000, weiPerWrite: null } }
-  const quote = { costs: [{ chain: LOCAL, symbol: 'ETH', coinUsd: '3000', history }], warnings: [] } as unknown as Quote
+it('prices a year of each choice, and says what no controller means', () => {
+  const options = [
+    { group: false, keepsAll: false, gasPerValue: 84_000, weiPerYear: '84000000000000000' },
+    { group: true, keepsAll: true, gasPerValue: 130_000, weiPerYear: null },
+  ]
+  const choices = { dueTogether: 1, valuesPerYear: 1_000, isGroupCheaper: false, options }
+  const quote = { costs: [{ chain: LOCAL, symbol: 'ETH', coinUsd: '3000', choices }], warnings: [] } as unknown as Quote
   const text = textOf(<FeedSettingsSection form={formOf()} change={() => {}} quote={quote} context={{ chains: [localChain] }} />)
-  expect(text).toMatch(/the feed ends with its committee.*Last 16 rounds 84,000 gas, \$0\.25 Full history 101,000 gas/)
+  expect(text).toMatch(
+    /the feed ends with its committee.*Only a group can be frozen.*16 rounds \(selected\) 84,000 \$252 Group, full history 130,000 –/,
+  )
 })
 
 it('gives the forwarder for a takeover, and flags a feed that cannot move or has another description', () => {

@@ -25,7 +25,7 @@ const callOf = (node: string, name: string): SettlementPoint => ({ slot: 0, node
 test('one brick writes to both families, and the signing account is the default controller', () => {
   expect(read({ signer: ALICE })).toEqual({
     ok: true,
-    terms: { targets, chains: { [HUB]: { controller: ALICE }, [LOCAL]: { controller: zeroAddress, keepsAll: true } } },
+    terms: { targets, chains: { [HUB]: { controller: ALICE }, [LOCAL]: { controller: zeroAddress } } },
   })
 })
 

@@ -9,7 +9,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { Card } from '@/app/_ui/layout/card'
 import { lazyComponent } from '@/app/_ui/lazy-component'
-import { ChecklistRow } from './checklist-row'
+import { ChecklistRow, ConsumerQuestionRow } from './checklist-row'
 import { type FixProps, ItemFix } from './item-fix'
 import { checklistTexts as texts } from './texts'
 
@@ -40,8 +40,9 @@ export function ChecklistCard({ deployment, chains }: { deployment: Deployment; 
       }
     >
       <QueryView query={query} className="m-4" failed={texts.failed} loading={<SkeletonRows rows={2} />}>
-        {() => (
+        {({ consumer }) => (
           <ul aria-label={texts.title}>
+            {consumer === null && <ConsumerQuestionRow deployment={deployment} />}
             {shown.map((item) => (
               <ChecklistRow key={item.id} item={item} deployment={deployment}>
                 <ItemFix {...{ item, deployment, chains }} onOpenSheet={setFocus} />

@@ -1,23 +1,25 @@
 'use client'
-import { Circle, CircleCheck, CircleMinus } from 'lucide-react'
+import { Circle, CircleCheck, CircleHelp, CircleMinus } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { FormDialog } from '@/app/_client/form-dialog'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { useHasRole } from '@/app/_client/use-session'
+import { consumerTexts } from '@/app/_editor/deploy/consumer/texts'
 import type { ChecklistItem, Deployment } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
+import { ConsumerButton } from './consumer-button'
 import { checklistTexts as texts } from './texts'
 
 const ICONS = { done: CircleCheck, open: Circle, waived: CircleMinus }
 
 interface Props {
   item: ChecklistItem
-  deployment: Pick<Deployment, 'id' | 'role'>
+  deployment: Pick<Deployment, 'id' | 'role' | 'consumer'>
 }
 
 const refresh = (id: string) => refreshQueries(`deployments/${id}/checklist`)
@@ -49,6 +51,7 @@ export function ChecklistRow({ item, deployment, children }: Props & { children:
           )}
         </p>
         {state !== 'done' && <Button size="sm" {...named(texts.fix)} aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)} />}
+        {mayChange && state === 'done' && item.id === 'consumer' && <ConsumerButton deployment={deployment} />}
         {mayChange && state === 'open' && (
           <Button size="sm" variant="ghost" {...named(texts.waiver.action)} onClick={() => setWaiving(true)} />
         )}
@@ -68,6 +71,18 @@ export function ChecklistRow({ item, deployment, children }: Props & { children:
     </li>
   )
 }
+
+/** Stands in for the item about the consumer until someone has named one. It does not count as open. */
+export const ConsumerQuestionRow = ({ deployment }: Pick<Props, 'deployment'>) => (
+  <li className="flex flex-wrap items-center gap-x-2 border-line border-t px-4 py-1.5 text-xs">
+    <CircleHelp size={14} aria-hidden="true" className="text-ink-3" />
+    <span className="w-28 font-medium max-sm:flex-1">{consumerTexts.title}</span>
+    <p className="min-w-0 flex-1 text-ink-2 max-sm:order-last max-sm:basis-full">
+      {consumerTexts.question} {consumerTexts.why}
+    </p>
+    {deployment.role !== 'viewer' && <ConsumerButton deployment={deployment} />}
+  </li>
+)
 
 function WaiveDialog({ item, deployment: { id }, onClose }: Props & { onClose: () => void }) {
   const [reason, setReason] = useState('')

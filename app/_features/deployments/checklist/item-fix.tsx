@@ -14,6 +14,7 @@ import { CodeBlock } from '@/app/_ui/display/code-block'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { addressOf } from '@/engine/core'
 import { editorHrefOf, newDeploymentHrefOf } from '../editor-href'
+import { ConsumerButton } from './consumer-button'
 import { checklistTexts } from './texts'
 
 const rare = { rare: true }
@@ -49,6 +50,13 @@ export function ItemFix(props: FixProps) {
     case 'controller':
       if (has('unknown')) return chainLink(item.findings.find(({ key }) => key.startsWith('unknown'))?.chain)
       return deployment.targets.some(({ answers }) => answers === 'functions') ? deployAgain : <SheetButton {...props} focus="controller" />
+    case 'consumer':
+      return (
+        <>
+          {has('consumer_interface') ? deployAgain : <Link href={editorHrefOf(deployment)} label={texts.workflow} />}
+          <ConsumerButton deployment={deployment} />
+        </>
+      )
     case 'safe':
       return <p className="text-ink-2">{texts.safe}</p>
     case 'sources':

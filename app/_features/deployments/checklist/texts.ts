@@ -28,6 +28,7 @@ export const checklistTexts = {
     newVersion: 'Sign a new version',
     controller: 'Name a controller',
     sources: 'Edit the sources',
+    workflow: 'Edit the workflow',
     noWorkflow: 'This deployment has no workflow in the editor. Change its file, and run phat deploy.',
     nodeCommands: 'For each operator, after installing phat-bricks',
     nodeComment: '# Send the printed address to an admin, who adds it on the Operators page.',

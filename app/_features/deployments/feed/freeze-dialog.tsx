@@ -1,4 +1,5 @@
 'use client'
+import { ConsumerEffect } from '@/app/_editor/deploy/consumer/consumer-effect'
 import { RevokeReminder } from '@/app/_editor/deploy/safe/revoke-reminder'
 import type { FeedGroup } from '@/app/_schemas'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -22,7 +23,13 @@ export function FreezeDialog({ onClose, ...props }: Props) {
   const { title, text } = groupTexts[props.action]
   return (
     <Window wide title={title} text={text} onClose={onClose}>
-      {props.action === 'freeze' && <RevokeReminder />}
+      {props.action === 'freeze' && (
+        <>
+          <ConsumerEffect of="stop" />
+          <ConsumerEffect of="move" />
+          <RevokeReminder />
+        </>
+      )}
       <FreezeSteps {...props} />
     </Window>
   )

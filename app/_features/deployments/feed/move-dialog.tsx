@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import { zeroAddress } from 'viem'
 import { readAccount } from '@/app/_editor/deploy/chain-terms'
+import { ConsumerEffect } from '@/app/_editor/deploy/consumer/consumer-effect'
 import { RevokeReminder } from '@/app/_editor/deploy/safe/revoke-reminder'
 import type { DeploymentTarget, MovableControl } from '@/app/_schemas'
 import { Field } from '@/app/_ui/controls/field'
@@ -32,6 +33,7 @@ export function MoveDialog({ onClose, ...move }: MoveProps & { onClose: () => vo
   const texts = textsOf(move)
   return (
     <Window wide title={texts.title} text={texts.text(move.target.chainName)} onClose={onClose}>
+      {!move.target.answers && <ConsumerEffect of="move" />}
       <RevokeReminder />
       <MoveSteps {...move} />
     </Window>

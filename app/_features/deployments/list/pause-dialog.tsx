@@ -14,6 +14,7 @@ import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { toast } from '@/app/_ui/overlays/toast'
+import { describeStop } from '@/engine/core'
 import { type PauseResult, pauseEach } from './pause-each'
 import { pauseTexts as texts } from './pause-texts'
 
@@ -93,6 +94,7 @@ export function PauseDialog({ deployments, onClose }: { deployments: readonly De
           <li key={deployment.id} className="flex flex-wrap justify-between gap-x-4 border-line border-t py-1.5">
             <span className="wrap-anywhere font-medium">{deployment.name}</span>
             <Result result={results[deployment.id]} isForeign={role === 'owner' && account !== null && !isOwned(deployment)} />
+            {deployment.consumer && <span className="basis-full text-warn">{describeStop(deployment.consumer)}</span>}
           </li>
         ))}
       </ul>

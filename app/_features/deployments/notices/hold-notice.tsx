@@ -7,6 +7,7 @@ import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatUtc } from '@/app/_ui/format'
 import { formatNumber } from '@/app/_ui/format-number'
 import { lazyComponent } from '@/app/_ui/lazy-component'
+import { describeStop } from '@/engine/core'
 import { holdTexts as texts } from './hold-texts'
 import { Notice } from './notice'
 
@@ -45,6 +46,7 @@ export function HoldNotice({ deployment, held }: { deployment: Deployment; held:
       >
         {held.length === 1 ? held.map(describeJump) : texts.jumps(held.map(({ name }) => name))}{' '}
         {isReleased ? texts.released : Number.isFinite(automaticMs) ? texts.automatic(formatUtc(automaticMs)) : texts.check}
+        {!isReleased && deployment.consumer && ` ${describeStop(deployment.consumer)}`}
       </Notice>
       {isReleasing && <ReleaseDialog deployment={deployment} onClose={() => setReleasing(false)} />}
     </>

@@ -242,6 +242,32 @@ export const ownerCodes: CodeGroup = {
         'RPC nodes cap a transaction’s total fee. This group’s report exceeds the default cap at a gas price that the chain can reach.',
       remedy: 'Split the feeds over several deployments, or ask an admin for an RPC node with a higher fee cap.',
     },
+    consumer_decimals: {
+      title: 'The consumer needs other decimals',
+      cause: 'The contract that reads the feed assumes a fixed number of decimals. It refuses the feed, or is wrong by a power of ten.',
+      remedy: 'Set “Decimals” in the Feed write brick as the message says. An existing feed then gets a new address.',
+    },
+    consumer_age: {
+      title: 'The value can get too old for the consumer',
+      cause: 'The longest gap between two writes, with closures and a margin for delays, exceeds the consumer’s age limit.',
+      remedy: 'Shorten the heartbeat or the schedule’s interval, or give the consumer a higher limit.',
+    },
+    consumer_history: {
+      title: 'The consumer needs the full history',
+      cause: 'Your contract reads more than the last 16 rounds, and the feed is not known to store them.',
+      remedy: 'Choose the full history. An existing feed then gets a new address.',
+    },
+    consumer_interface: {
+      title: 'The consumer cannot read a first-generation feed',
+      cause: 'It calls latestAnswer(), which only second-generation feeds have.',
+      remedy: 'Create a new deployment on the second generation of contracts.',
+    },
+    consumer_hold: {
+      title: 'A true fall may not reach the consumer',
+      cause: 'A jump limit or a minimum also stops a real crash. A lending market then lends against a price that is too high.',
+      remedy:
+        'Compare three or more independent sources, and remove that guard. If you keep it, someone must act on its alerts at any hour.',
+    },
     short_history: {
       title: 'The feed stores only 16 rounds',
       cause: 'Reading any value but the last 16 reverts. A TWAP that stops at the first missing value silently returns a wrong average.',

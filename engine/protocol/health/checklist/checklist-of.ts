@@ -1,3 +1,4 @@
+import { checkConsumer } from '../consumers/check-consumer'
 import { checkAlerts, checkApprovers, checkController, checkOperators, checkOwner, checkSafe, checkSources } from './deployment-checks'
 import type { ChecklistFacts } from './facts'
 import { checkBackup, checkBudget, checkGas, checkMonitor } from './installation-checks'
@@ -24,10 +25,12 @@ interface ChecklistItem {
   waiver: Waiver | null
 }
 
-const CHECKS: Record<ChecklistItemId, [title: string, check: (facts: ChecklistFacts) => Check]> = {
+const CHECKS: Record<ChecklistItemId, [title: string, check: (facts: ChecklistFacts) => Check | undefined]> = {
   owner: ['Owner key', checkOwner],
   controller: ['Controller', checkController],
-  safe: ['Safe permissions', checkSafe],
+  // An unanswered question is no item, because scripts that require an empty checklist would start to fail.
+  consumer: ['Consumer', ({ consumer, feeds }) => (consumer && feeds?.length ? checkConsumer(consumer, feeds) : undefined)],
+  safe: ['Safe permissions', (facts) => facts.safeFindings && checkSafe(facts)],
   sources: ['Sources', checkSources],
   operators: ['Operators', checkOperators],
   approvers: ['Approvers', checkApprovers],
@@ -44,9 +47,11 @@ export const coversRisks = (accepted: readonly Risk[], current: readonly Risk[])
 
 /** Computes a deployment’s go-live checklist. An item whose facts are unknown is never done. */
 export function checklistOf(facts: ChecklistFacts, waivers: readonly Waiver[]): ChecklistItem[] {
-  return CHECKLIST_ITEMS.filter((id) => id !== 'safe' || facts.safeFindings).map((id): ChecklistItem => {
+  return CHECKLIST_ITEMS.flatMap((id): ChecklistItem | [] => {
     const [title, check] = CHECKS[id]
-    const { done, findings } = check(facts)
+    const result = check(facts)
+    if (!result) return []
+    const { done, findings } = result
     if (findings.length === 0) return { id, title, state: 'done', summary: done, findings, waiver: null }
     const waiver = waivers.find(({ item }) => item === id) ?? null
     const state = waiver && coversRisks(waiver.risks, findings) ? 'waived' : 'open'

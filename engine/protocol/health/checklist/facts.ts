@@ -1,3 +1,5 @@
+import type { ConsumedFeed } from '../consumers/check-consumer'
+import type { Consumer } from '../consumers/consumer'
 import type { Safeguards } from '../safeguards'
 import type { Finding } from './items'
 
@@ -30,6 +32,10 @@ export interface ChecklistFacts extends Safeguards {
   /** `isThrowaway` is null if it was never recorded. */
   owner: { key: string; isThrowaway: boolean | null }
   chains: ChecklistChain[]
+  /** The feeds on those of `chains` that are EVM chains. */
+  feeds?: ConsumedFeed[]
+  /** Absent until someone says what reads the feeds. */
+  consumer?: Consumer | undefined
   /** The findings about what Safes have granted. Absent if no job is in use or left over. */
   safeFindings?: Finding[] | undefined
   /** `unguarded` names the sources of numbers whose age and range nothing checks. */

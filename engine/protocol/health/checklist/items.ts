@@ -2,6 +2,7 @@
 export const CHECKLIST_ITEMS = [
   'owner',
   'controller',
+  'consumer',
   'safe',
   'sources',
   'operators',

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { type ConsumedFeed, listConsumerFindings } from './check-consumer'
+import { type Consumer, consumerSchema } from './consumer'
+import { describeMove, describeStop } from './effects'
+import { CONSUMER_KINDS } from './table'
+
+const HOUR_MS = 3_600_000
+const ages = (open: number, always = open) => ({ minAgeLimitMs: { open: open * HOUR_MS, always: always * HOUR_MS } })
+const feed: ConsumedFeed = { description: 'ETH / USD', decimals: 8, generation: 2, keepsAll: false, fallGuards: [], ...ages(1) }
+const messagesOf = (consumer: Consumer, change: Partial<ConsumedFeed>) =>
+  listConsumerFindings(consumer, [{ ...feed, ...change }])
+    .map(({ message }) => message)
+    .join()
+
+test.each<[string, string, Partial<ConsumedFeed>]>([
+  ['8 decimals and 16 rounds', '', {}],
+  ['18 decimals', 'aave,compound,liquity-v2', { decimals: 18 }],
+  ['the first generation', 'aave', { generation: 1 }],
+  ['gaps of 4 hours', '', ages(4)],
+  ['gaps of 5 hours', 'liquity-v1', ages(5)],
+  ['a weekend', 'liquity-v1,liquity-v2', ages(1, 49)],
+  ['a long weekend', 'euler,liquity-v1,liquity-v2', ages(1, 73)],
+  ['no schedule', 'euler,liquity-v1,liquity-v2', { minAgeLimitMs: null }],
+  ['a jump limit', CONSUMER_KINDS.join(), { fallGuards: ['Jump limit'] }],
+])('a feed with %s is a risk for “%s”', (_, kinds, change) => {
+  expect(CONSUMER_KINDS.filter((kind) => messagesOf({ kind }, change)).join()).toBe(kinds)
+})
+
+test.each<[Consumer, Partial<ConsumedFeed>, RegExp]>([
+  [{ kind: 'aave' }, { decimals: 18 }, /reads “ETH \/ USD” 10\^10 times too high/],
+  [{ kind: 'compound' }, { decimals: 6 }, /refuses/],
+  [{ kind: 'own', decimals: 18 }, {}, /10\^10 times too low/],
+  [{ kind: 'own', readsHistory: true }, {}, /only the last 16/],
+  [{ kind: 'own', readsHistory: true }, { keepsAll: null }, /could not be read/],
+  [{ kind: 'euler', maxAgeMs: 2 * HOUR_MS }, ages(1, 49), /49\sh old after a closure.* 2\sh old\. Then it reverts/],
+])('%j is told what it does with %j', (consumer, change, message) => {
+  expect(messagesOf(consumer, change)).toMatch(message)
+})
+
+test('feeds with the same problem share a finding, which gets worse with each', () => {
+  const feeds = [...'ABCDE'].map((description) => ({ ...feed, description, decimals: 18 }))
+  expect(listConsumerFindings({ kind: 'aave' }, feeds)).toMatchObject([{ severity: 5, message: expect.stringContaining('“C” and 2 more') }])
+})
+
+test('a freeze asks to pause the market, and a move after it is too slow for Liquity v2', () => {
+  for (const consumer of [undefined, { kind: 'aave' } as const]) expect(describeStop(consumer)).toMatch(/pause the market too/i)
+  expect(describeMove({ kind: 'liquity-v2' })).toMatch(/too long.*down for good/)
+  expect(describeMove({ kind: 'euler' })).not.toContain('too long')
+})
+
+test.each([
+  { kind: 'aave', maxAgeMs: HOUR_MS },
+  { kind: 'euler', maxAgeMs: 73 * HOUR_MS },
+  { kind: 'compound', decimals: 18 },
+])('%j is refused, because the protocol cannot be set up that way', (consumer) => {
+  expect(consumerSchema.safeParse(consumer).success).toBe(false)
+})
