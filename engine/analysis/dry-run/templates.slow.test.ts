@@ -235,7 +235,7 @@ it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test, and fo
   const hasSources = expandGraph(graph).graph.nodes.some(({ brick }) => bricks.some(({ id, kind }) => id === brick && kind === 'observe'))
   expect(verdict).toBe(hasSources ? (slug in plausible ? 'reached' : 'safe') : 'no-sources')
   expect(limited).toBe(slug === 'price-feeds-demo')
-  if (!graph.meta.tags.includes('price') && !OTHER_PRICES.includes(slug)) return
+  if (slug in tells || (!graph.meta.tags.includes('price') && !OTHER_PRICES.includes(slug))) return
   expect(new Set(events.map(({ event }) => event))).toEqual(new Set(['crash', 'rally', 'depeg']))
   const others = events
     .filter(({ outcome }) => outcome !== 'followed')

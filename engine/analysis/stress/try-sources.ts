@@ -35,10 +35,12 @@ export async function trySources(context: BundleContext, exchanges: readonly Exc
     const hasValues = clean.failure === undefined && Object.values(clean.agreed).every((ports) => Object.keys(ports).length > 0)
     const sources = hasValues ? groupSources(replies, runner, catalogue).filter(({ requests }) => requests.some(isAnswered)) : []
     const run = (scenario: Scenario) => runner.run(replay(replies, scenario))
-    const { targets } = await findTargets(sources, run, { limit: caseLimit(sources), nowMs, readersOf: () => [] })
+    const { targets, limited } = await findTargets(sources, run, { limit: caseLimit(sources), nowMs, readersOf: () => [] })
     deciding.push(...(await findDecidingProviders(runner, replies, targets, known.deciding)))
     untried.push(
-      ...known.untried.filter((provider) => !targets.some(({ source, levels }) => source.provider === provider && levels.length > 0)),
+      ...known.untried.filter(
+        (provider) => limited || !targets.some(({ source, levels }) => source.provider === provider && levels.length > 0),
+      ),
     )
   }
   return trialOf(deciding, untried)

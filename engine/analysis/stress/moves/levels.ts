@@ -1,4 +1,4 @@
-import { amountOf, type Exact, isDecimal, multiply, readDecimal, rescale, writeDecimal } from '../../../../bricks/kit'
+import { amountOf, type Exact, multiply, readDecimal, rescale, writeDecimal } from '../../../../bricks/kit'
 import { readNumbers } from '../defects/records'
 import { describeValues } from '../outputs'
 import type { ProbedReply } from '../probe'
@@ -63,15 +63,18 @@ function numbersIn(reply: ProbedReply): Level[] {
   })
 }
 
+/** A note has an amount as its source wrote it. A source that deviates has given an amount too, which a narrow comparison left out. */
+const isAmount = (note: string | undefined): boolean => note === 'source_deviates' || Number.isFinite(Number(note))
+
 const statesOf = ({ traces }: Run): string =>
   Object.values(traces)
-    .map(({ state, notes = {} }) => [state, Object.values(notes).filter((note) => !isDecimal(note))])
+    .map(({ state, notes = {} }) => [state, Object.values(notes).filter((note) => !isAmount(note))])
     .join()
 
 const amountsOf = ({ traces, agreed }: Run): string =>
   [
     ...Object.values(traces).map(({ outputs, notes = {} }) =>
-      [...Object.values(outputs).map(amountOf), ...Object.values(notes)].filter(isDecimal),
+      [...Object.values(outputs).map(amountOf), ...Object.values(notes)].filter(isAmount),
     ),
     ...Object.values(agreed).map(describeValues),
   ].join()
