@@ -212,7 +212,7 @@ export const deploymentSummarySchema = z.object({
   overrulingRanges: z
     .array(outdatedBrickSchema.pick({ node: true, title: true, customBrick: true, message: true }))
     .optional()
-    .meta({ description: 'The ranges that would stop a feed although its independent sources agree. Absent if there are none.' }),
+    .meta({ description: 'The ranges that refuse a value although independent sources agree on it. Absent if there are none.' }),
   recovery: recoverabilitySchema
     .optional()
     .meta({ description: 'Whether it would survive the loss of this installation. Present if it names operators and is not closed.' }),

@@ -138,7 +138,7 @@ test('a deployment with an outdated brick says so, and its upgrade asks before i
   await expect(sheet.getByText('Values outside the range that is allowed today can be written.')).toBeVisible()
   await sheet.getByRole('button', { name: 'Sign the new version' }).click()
   await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByText('version 2', { exact: true })).toBeVisible()
-  await expect(page.getByText(/Outdated bricks|A crash can stop a feed/)).toBeHidden()
+  await expect(page.getByText(/Outdated bricks|A range can refuse a real move/)).toBeHidden()
 })
 
 test('a text that expired while it was read is renewed by the server’s clock, whatever the browser’s says', async ({ page, context }) => {

@@ -19,13 +19,15 @@ const texts = deploymentTexts.notices
 
 interface FixButtonProps {
   workflowId: string
+  /** The deployment to upgrade. Without it, the sheet chooses by the connected account. */
+  upgrades?: string
   title: string
   /** Returns the fixed graph, null if the user cancelled, or undefined if the workflow no longer has the brick to fix. */
   fix(graph: Graph): Promise<Graph | null> | Graph | undefined
 }
 
 /** Applies a fix to a deployment’s workflow, saves it, and opens the deploy sheet. */
-export function FixButton({ workflowId, title, fix }: FixButtonProps) {
+export function FixButton({ workflowId, upgrades, title, fix }: FixButtonProps) {
   const [saved, setSaved] = useState<{ graph: Graph; revision: number }>()
 
   const { run, busy } = useMutation(
@@ -52,6 +54,7 @@ export function FixButton({ workflowId, title, fix }: FixButtonProps) {
           onOpenChange={(open) => !open && setSaved(undefined)}
           graph={saved.graph}
           workflowId={workflowId}
+          {...(upgrades && { upgrades })}
           revision={saved.revision}
           lastDryRun={{ state: 'none' }}
         />

@@ -68,13 +68,13 @@ export const deploymentTexts = {
     alsoIn: (copies: number) => (copies > 1 ? ` This applies to ${copies} copies.` : ''),
     upgrade: 'Upgrade bricks',
     ranges: {
-      lead: 'A crash can stop a feed.',
+      lead: 'A range can refuse a real move.',
       holds: 'These ranges hold even if all sources agree.',
       brick: (title: string, node: string) => `Range of ${title} (${node}):`,
       review: 'Review ranges',
       question: 'May sources that agree outrank a range?',
       explanation:
-        'Select the ranges to loosen. The feed then follows any move that its sources agree on, except to zero. A range that you keep stops the feed in a real crash, and consumers may go on using the old value.',
+        'Select the ranges to loosen. Any move that the sources agree on then passes, but a range above zero still refuses zero. A range that you keep also refuses a real crash, and consumers may go on using the old value.',
       keep: 'Keep the ranges',
       loosen: 'Loosen the selected',
     },

@@ -44,7 +44,7 @@ export function OutdatedNotice({ deployment, workflowId }: { deployment: Deploym
           workflowId !== undefined &&
           // Only the editor can change the definition of a custom brick.
           (items.some(({ customBrick }) => customBrick === undefined) ? (
-            <FixButton workflowId={workflowId} title={isOutdated ? texts.upgrade : texts.ranges.review} fix={upgrade} />
+            <FixButton upgrades={id} workflowId={workflowId} title={isOutdated ? texts.upgrade : texts.ranges.review} fix={upgrade} />
           ) : (
             <ButtonLink size="sm" href={`/w/${workflowId}?upgrade=${id}`}>
               {texts.toEditor}

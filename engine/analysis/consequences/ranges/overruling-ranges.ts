@@ -1,11 +1,12 @@
 import { loosenRanges } from '../../../../bricks/kit/sources/loosen-ranges'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { type GraphNode, graphNodeSchema } from '../../../workflow/graph/graph'
+import { entriesOf } from '../known-changes'
 import { stepsBefore, titleOf } from '../version'
 import { comparesProviders, listFeedFloors, ZERO_GUARD } from './feed-floors'
 import { describeFall } from './range-warnings'
 
-/** A range that stops a feed although independent sources agree on the value. */
+/** A range that refuses a value although independent sources agree on it. */
 export interface OverrulingRange {
   node: string
   title: string
@@ -22,7 +23,19 @@ export function listOverrulingRanges(content: BundleContent): OverrulingRange[] 
       return overrules ? { node: step.id, title: titleOf(step), message: describeFall(floor, feed.description) } : []
     }),
   )
-  return [...new Map(found.map((range) => [range.node, range])).values()]
+  // A source’s range also counts if it only limits a rise, or if the value goes to a call or a message.
+  const listed = content.plan.steps.flatMap((step) => {
+    const range = entriesOf(step.config.sources)
+      .map(({ guards }) => guards.range)
+      .find((one) => one?.min || one?.max)
+    if (!range || !comparesProviders(step)) return []
+    return {
+      node: step.id,
+      title: titleOf(step),
+      message: `A source is excluded outside its range, such as ${range.min || '−∞'} to ${range.max || '∞'}.`,
+    }
+  })
+  return [...new Map([...listed, ...found].map((range) => [range.node, range])).values()]
 }
 
 /** Changes the brick of such a range so that it passes what the sources agree on, except zero. Sources must have version 2 or later. */

@@ -67,6 +67,11 @@ test.each([bounded({ min: '1000', max: '10000000' }), listed([range(), range()])
   },
 )
 
+test('a range that only stops a rise is offered for loosening too', () =>
+  expect(listOverrulingRanges(contentOf(listed([range('0'), range('0')])))).toMatchObject([
+    { message: expect.stringContaining('0 to 400') },
+  ]))
+
 test('the range of a single source is not offered for loosening', () =>
   expect(listOverrulingRanges(contentOf(listed([range()])))).toEqual([]))
 
