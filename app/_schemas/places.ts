@@ -23,7 +23,8 @@ export const chainSchema = z.object({
   isExternal: z.boolean().optional().meta({ description: 'True for a `local` development chain that the installation does not run.' }),
   isGroupUnsafe: z.boolean().optional().meta({ description: 'Whether anyone can deliver a group’s report here without its last feed.' }),
   minFeedsToGroup: z.array(z.int().nullable()).optional().meta({
-    description: 'The number of feeds from which a group saves gas, for each committee size from 1. Null means never. The default is 2.',
+    description:
+      'The number of due feeds from which a group saves gas, for each committee size from 1. Null means never. The default is 2.',
   }),
   forkGas: z.object({ callMultiplier: z.int(), groupMultiplier: z.int(), maxDeliveryGas: z.int() }).optional().meta({
     description:

@@ -7,14 +7,11 @@ import {
   type DeploymentTerms,
   deploymentIdOf,
   generationOf,
-  type OwnerKey,
   operatorsOf,
   quorumOfTerms,
   readBundle,
-  secretNeeds,
 } from '@/engine/core'
 import { deliveryGasOf } from '@/engine/server'
-import { findSignedInOwner } from '../access/owner-session'
 import { compareBundles } from '../bundles/compare-bundles'
 import { compareFeeds } from '../bundles/compare-feeds'
 import { bundleToDeploy } from '../bundles/compile'
@@ -50,6 +47,7 @@ import { feedWarnings } from './feed-warnings'
 import { forkWarnings } from './fork-warnings'
 import { quoteOperators } from './quote-operators'
 import { quotePruning } from './quote-pruning'
+import { quoteSecrets } from './quote-secrets'
 import { quoteTiming } from './quote-timing'
 import { operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 import { quoteWatch } from './quote-watch'
@@ -200,7 +198,7 @@ export async function quote(
     ...(watchQuote && { watch: watchQuote.watch }),
     hosts,
     effects: describeEffects(content, catalogue),
-    secrets: await secretsOf(content, owner?.key, named !== undefined, request),
+    secrets: await quoteSecrets(content, owner?.key, named !== undefined, request),
     costs,
     substrateCosts,
     deployment: known,
@@ -281,27 +279,4 @@ async function hasCode({ chain, address }: DeploymentTarget): Promise<boolean | 
 async function stakeOfOthers(deployment: string | undefined): Promise<number> {
   const where = { status: 'running', ...(deployment === undefined ? {} : { id: { not: deployment } }) }
   return Number((await database().deployment.aggregate({ where, _sum: { stakePha: true } }))._sum.stakePha ?? 0)
-}
-
-/**
- * Lists the secrets that the bundle would send, and whether the owner has set each for its hosts. Anybody can request a quote for any
- * owner, so the state is only shown to the signed-in owner.
- */
-async function secretsOf(
-  content: BundleContent,
-  owner: OwnerKey | undefined,
-  hasOperators: boolean,
-  request: Request,
-): Promise<Quote['secrets']> {
-  const needs = secretNeeds(content, catalogue)
-  if (needs.length === 0) return []
-  const known = owner === undefined || owner !== (await findSignedInOwner(request)) ? null : await installation().listSecrets(owner)
-  const ownersNeeds = hasOperators ? secretNeeds(content, catalogue, 'installation') : needs
-  return needs.map(({ name, hosts }) => {
-    const need = ownersNeeds.find((one) => one.name === name)
-    if (!need) return { name, hosts, state: 'unknown', isOperatorsOwn: true }
-    const secret = known?.find((one) => one.name === name)
-    const state = !known ? 'unknown' : !secret ? 'missing' : need.hosts.every((host) => secret.hosts.includes(host)) ? 'ready' : 'host'
-    return { name, hosts, state }
-  })
 }
