@@ -20,11 +20,11 @@ export const consumerSchema = z
   })
   .superRefine(({ kind, maxAgeMs, decimals, readsHistory }, context) => {
     const { name, ageLimit } = CONSUMERS[kind]
-    const refuse = (field: string, message: string) => context.addIssue({ code: 'custom', path: [field], message })
-    if (maxAgeMs && !ageLimit) refuse('maxAgeMs', `${name} never checks a value’s age, so leave out the age limit.`)
+    const addIssue = (field: string, message: string) => context.addIssue({ code: 'custom', path: [field], message })
+    if (maxAgeMs && !ageLimit) addIssue('maxAgeMs', `${name} never checks a value’s age, so leave out the age limit.`)
     if (maxAgeMs && ageLimit?.maxMs && maxAgeMs > ageLimit.maxMs)
-      refuse('maxAgeMs', `${name} accepts an age limit of at most ${ageLimit.maxMs / 3_600_000} hours.`)
+      addIssue('maxAgeMs', `${name} accepts an age limit of at most ${ageLimit.maxMs / 3_600_000} hours.`)
     if (kind !== 'own' && (decimals !== undefined || readsHistory))
-      refuse('kind', 'Decimals and history can be set only for your own contract.')
+      addIssue('kind', 'Decimals and history can be set only for your own contract.')
   })
 export type Consumer = z.output<typeof consumerSchema>
