@@ -54,7 +54,7 @@ test('three URLs become a named feed, and a far value is named', async () => {
   const { code, output } = await phat(...args)
   expect([code, output.match(/\(\d+\) is more than 5/g)]).toEqual([EXIT.ok, ['(3000) is more than 5']])
   expect(nodes()).toMatchObject([{}, { config: { name: 'Gold' } }, {}, { brick: 'jump-limit' }, { config: { description: 'Gold' } }])
-  expect(await dryRun()).toContain('Would write 2,650.5 ')
+  expect(await dryRun()).toContain('Would write 2,651 ')
   expect((await phat(...args, '--max-spread', '20')).output).not.toContain('is more than')
 })
 
