@@ -18,6 +18,8 @@ test.each([
   const done = startGuide(feed && answerGuide(guide.graph(), catalogue, feed, { name: 'Fund NAV', typical }).graph)
   expect(compile(done.graph(), catalogue).diagnostics).toEqual([])
   expect(done.wires().filter((wire) => wire.startsWith('form.value'))).toEqual(['form.value → jump-limit.value'])
+  const [, hold, next] = done.graph().nodes
+  expect(next?.position.x).toBeGreaterThan(Number(hold?.position.x) + 200)
   expect(done.config('jump-limit')).toEqual(limit)
   expect(done.config('form')?.samples).toEqual(typical && { value: typical })
   expect([done.graph().name, done.config('feed-write')?.description]).toEqual(['Fund NAV', 'Fund NAV'])

@@ -21,12 +21,14 @@ export function guardTypedNumber(start: Graph, typical?: string): Graph {
   if (!typed) return start
   const { form, field } = typed
   const users = start.wires.flatMap(({ from, to }) => (from.node === form.id && from.port === field ? to.node : []))
-  if (users.length === 0) return start
+  const next = start.nodes.find(({ id }) => users.includes(id))
+  if (!next) return start
   const range = typical === undefined ? undefined : proposeRange(typical, { value: { path: `$.${field}`, as: 'decimal' } })
   const expected = range && { expectedMin: range.min, expectedMax: range.max }
   // Without a sample, a dry run uses 100, which the range might hold.
   const graph = range && !valueAt(form.config, ['samples', field]) ? setConfig(start, form.id, ['samples', field], typical).graph : start
   const chosen = graph.nodes.find(({ id, brick }) => brick === 'jump-limit' && users.includes(id))
-  if (!chosen) return insertJumpLimit(graph, form, field, { percent: Number(range?.min) <= 0 ? '' : MAX_JUMP_PERCENT, ...expected })
+  if (!chosen)
+    return insertJumpLimit(graph, form, field, { percent: Number(range?.min) <= 0 ? '' : MAX_JUMP_PERCENT, ...expected }, next.position)
   return { ...graph, nodes: graph.nodes.map((node) => (node === chosen ? { ...node, config: { ...expected, ...node.config } } : node)) }
 }

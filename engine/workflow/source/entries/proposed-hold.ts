@@ -41,15 +41,21 @@ export function withHold(graph: Graph, sources: string, { min, max }: NonNullabl
   return next.config.expectedMin === undefined ? withRange(next) : graph
 }
 
-/** Puts a Jump limit between an output and everything that it is wired to. */
-export function insertJumpLimit(graph: Graph, after: GraphNode, port: string, config: GraphNode['config']): Graph {
+/** Puts a Jump limit between an output and everything that it is wired to. It goes beside that brick, or else at `position`. */
+export function insertJumpLimit(
+  graph: Graph,
+  after: GraphNode,
+  port: string,
+  config: GraphNode['config'],
+  position = moved(after, COLUMN_WIDTH).position,
+): Graph {
   let id = JUMP_LIMIT.brick
   for (let count = 2; graph.nodes.some((node) => node.id === id); count++) id = `${JUMP_LIMIT.brick}-${count}`
-  const { x, y } = after.position
-  const makeRoom = <Item extends Pick<GraphNode, 'position'>>(item: Item) => (item.position.x > x ? moved(item, COLUMN_WIDTH) : item)
+  const makeRoom = <Item extends Pick<GraphNode, 'position'>>(item: Item) =>
+    item.position.x > position.x - COLUMN_WIDTH ? moved(item, COLUMN_WIDTH) : item
   const own = { node: id, port: 'value' }
   const wires = graph.wires.map((wire) => (wire.from.node === after.id && wire.from.port === port ? { ...wire, from: own } : wire))
-  const node = { id, ...JUMP_LIMIT, config, position: { x: x + COLUMN_WIDTH, y } }
+  const node = { id, ...JUMP_LIMIT, config, position }
   return {
     ...graph,
     nodes: graph.nodes.flatMap((each) => (each.id === after.id ? [each, node] : makeRoom(each))),
