@@ -86,6 +86,7 @@ describe.each(Object.entries(BRICKS))('%s', (_, setUp) => {
     [[0.8, 0.85, 0.9, LOST], 0.85],
     [[0.8, 0.85, 0.9, 0.95], 0.875],
     [[0.8, 0.83, 0.87, 0.9], 0.85],
+    [[0.8, 0.83, 0.88, 0.9], 0.855],
     [[0.8, 0.81, 0.9, LOST], 0.81],
     [[0.8, 1, 5000], 1],
   ])('follows %j, and notes that they are apart', async (prices, value) => {
@@ -104,9 +105,11 @@ describe.each(Object.entries(BRICKS))('%s', (_, setUp) => {
     expect(await read(prices, settings)).toEqual({ code: 'sources_disagree', isApart: false })
   })
 
-  it('outvotes a provider however many URLs it has', async () => {
+  it('counts a provider once, however many URLs it has', async () => {
     const hosts = ['one.example', 'one.example', 'one.example']
-    expect(await read([40, 40, 40, 80, 80], { hosts, minSources: 2 })).toMatchObject({ value: 80 })
+    expect(await read([40, 40, 40, 80, 80], { hosts })).toMatchObject({ value: 80 })
+    expect(await read([LOST, LOST, LOST, 12, 12], { hosts })).toMatchObject({ value: 12 })
+    expect(await read([40, 40, 40, LOST, LOST], { hosts })).toMatchObject({ code: 'too_few_sources' })
   })
 
   it('refuses a price of zero that all sources give', async () => {

@@ -10,6 +10,7 @@ import {
   readDecimal,
   writeDecimal,
 } from '../kit'
+import { type Minimum, minimumOf } from '../kit/sources/compare'
 import { tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import type { Answer, ExcludedAnswer, PricedAnswer } from './ask'
@@ -66,12 +67,13 @@ export function aggregateLeg(
     explain(`${source.title} excluded: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
   failed.forEach(explainExclusion)
   const { maxSpread } = config
-  const { dropped, median, apart } = findDissenters(leg, priced, config)
+  const minimum = minimumOf(answers, config)
+  const { dropped, median, apart } = findDissenters(leg, priced, config, minimum)
   dropped.forEach(explainExclusion)
   for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
   const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
-  if (accepted.length < config.minSources) throw tooFewSourcesFault(config, leg, accepted.length, excluded)
+  if (minimum.count(accepted) < minimum.needed) throw tooFewSourcesFault(minimum, leg, minimum.count(accepted), excluded)
   const amount =
     median ??
     medianOf(
@@ -79,7 +81,7 @@ export function aggregateLeg(
       config.convention,
     )
   const timeMs = maxSpread === undefined ? lowerMedian(accepted.map((answer) => answer.timeMs)) : timeOfMedian(accepted)
-  if (!amount || timeMs === undefined) throw tooFewSourcesFault(config, leg, 0, excluded)
+  if (!amount || timeMs === undefined) throw tooFewSourcesFault(minimum, leg, 0, excluded)
   if (apart) {
     note(spreadKeyOf(leg.sources[0]?.group), APART_CODE)
     warn(apart)
@@ -129,13 +131,15 @@ const notConvertedFault = (coin: string): Fault =>
   })
 
 function tooFewSourcesFault(
-  config: PriceOracleConfig,
+  { needed, countsProviders }: Minimum,
   { base, quote }: Leg,
   acceptedCount: number,
   excluded: readonly ExcludedSource[],
 ): Fault {
   // Several markets may lack the same rate.
   const reasons = excluded.map(({ source, fault, rate = source.title }) => ({ title: rate, fault }))
-  const shortfall = `${acceptedCount} of ${config.minSources} needed markets gave a price of ${base}/${quote}.`
+  const shortfall = countsProviders
+    ? `${acceptedCount} of ${needed} needed providers gave a price of ${base}/${quote}.`
+    : `${acceptedCount} of ${needed} needed markets gave a price of ${base}/${quote}.`
   return tooFewSources(shortfall, reasons, 'Add more markets.')
 }

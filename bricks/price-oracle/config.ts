@@ -135,7 +135,7 @@ const guardedConfig = () => {
       title: 'Max spread',
       widget: 'number',
       unit: '%',
-      description: 'More than half of the prices must be this close to each other. The others are excluded.',
+      description: 'More than half of the prices must be this close to each other. The others do not count towards “Min sources”.',
     }),
     allowNegative: z.boolean().default(false).meta({
       title: 'Allow zero and negative prices',

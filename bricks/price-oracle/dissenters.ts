@@ -1,5 +1,5 @@
 import { type Exact, Fault, lowerMedian, readDecimal } from '../kit'
-import { type Comparison, compareSources } from '../kit/sources/compare'
+import { type Comparison, compareSources, type Minimum, STILL_RANKED } from '../kit/sources/compare'
 import { DISAGREE_REMEDY, findMajority, findOutliers, sortByAmount } from '../kit/sources/majority'
 import type { ExcludedAnswer, PricedAnswer } from './ask'
 import type { PriceOracleConfig } from './config'
@@ -17,21 +17,23 @@ export function findDissenters(
   { base, quote }: Leg,
   priced: readonly PricedAnswer[],
   config: PriceOracleConfig,
+  minimum: Minimum,
 ): { dropped: ExcludedAnswer[]; median?: Exact | undefined; apart?: string | undefined } {
   const { maxSpread, spreadLimit, allowNegative = false } = config
   const excludeOutlier = excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)
   const far = findOutliers(priced, config.outliers)
   if (maxSpread === undefined) return { dropped: far.map(excludeOutlier) }
   const subject = `The sources of ${base}/${quote}`
-  const { majority, outliers, dissenters, median, apart }: Comparison<PricedAnswer> =
+  const { majority, outliers, dissenters, median, ranked, apart }: Comparison<PricedAnswer> =
     spreadLimit === undefined
       ? { ...findMajority(priced, far, { maxSpread }, subject), median: undefined }
-      : compareSources(priced, { ...config, maxSpread, spreadLimit }, subject)
+      : compareSources(priced, { ...config, maxSpread, spreadLimit, minimum }, subject)
   const nonPositive = allowNegative ? [] : majority.filter(({ amount }) => readDecimal(amount).coefficient <= 0n)
+  const deviates = `is not within ${maxSpread}\u00a0% of the majority’s prices`
   const dropped = [
     ...nonPositive.map(excluding('is not a positive price', NOT_POSITIVE_REMEDY)),
     ...outliers.map(excludeOutlier),
-    ...dissenters.map(excluding(`is not within ${maxSpread}\u00a0% of the majority’s prices`, DISAGREE_REMEDY)),
+    ...dissenters.map((one) => excluding(deviates + (ranked?.includes(one) ? STILL_RANKED : ''), DISAGREE_REMEDY)(one)),
   ]
   return { dropped, median: nonPositive.length > 0 ? undefined : median, apart }
 }

@@ -7,7 +7,7 @@ import { legsOf, type MarketContext, ratesOf } from './sources'
 export const v3 = { ...definePriceOracle(3), replaced: { differs } }
 
 /** Version 4 also requires the pair. */
-export const v4 = { ...v3, version: 4, refusesExamples: true, asReleased: undefined }
+export const v4 = { ...v3, version: 4, refusesExamples: true as const, asReleased: undefined }
 
 function differs(config: PriceOracleConfig): string | undefined {
   // The demo’s markets always agree.

@@ -1,6 +1,6 @@
 import { type ExecuteContext, Fault, medianOf, readDecimal, writeDecimal } from '../kit'
 import { refuseOutside } from '../kit/sources/check-guards'
-import { type Comparison, compareSources, countProviders, type Vote } from '../kit/sources/compare'
+import { type Comparison, compareSources, countProviders, type Minimum, minimumOf, STILL_RANKED, type Vote } from '../kit/sources/compare'
 import { defaultMinSources } from '../kit/sources/limits'
 import { DISAGREE_REMEDY, describeSpread, findMajority, findOutliers, type Quote, tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, spreadKeyOf } from '../kit/sources/note-key'
@@ -29,17 +29,20 @@ export function aggregate(given: readonly Answer[], { config, explain, note }: E
     if (answer.state === 'failed') exclude(answer.source, answer.fault)
     else note(answer.source.title, answer.state === 'ok' ? answer.amount : answer.state)
   }
-  if (answers.filter(({ state }) => state === 'ok' || state === 'failed').length < minSources) return null
+  const open = answers.filter(({ state }) => state === 'ok' || state === 'failed')
+  if (open.length < minSources) return null
+  const minimum = minimumOf(open, { ...config, minSources })
 
   const quotes = answers.filter((answer) => answer.state === 'ok')
-  const { median, majority, outliers, dissenters, apart } = compare(quotes, config)
+  const { median, majority, outliers, dissenters, ranked, apart } = compare(quotes, config, minimum)
   const deviates = (message: string) => new Fault('source_deviates', message, { remedy: DISAGREE_REMEDY, retry: true })
   for (const { source, amount } of outliers)
     exclude(source, deviates(`${amount} is more than ${config.outliers} median deviations from the others.`))
-  for (const { source, amount } of dissenters)
-    exclude(source, deviates(`${amount} is not within ${describeSpread(config)} of the other sources.`))
-  if (!median || majority.length < minSources)
-    throw tooFewSources(`${majority.length} of ${minSources} needed sources gave a value.`, excluded, 'Add another source.')
+  for (const quote of dissenters) {
+    const message = `${quote.amount} is not within ${describeSpread(config)} of the other sources.`
+    exclude(quote.source, deviates(ranked?.includes(quote) ? message.replace(/\.$/, `${STILL_RANKED}.`) : message))
+  }
+  if (!median || minimum.count(majority) < minimum.needed) throw tooFewFault(majority, minimum, excluded)
   if (apart) {
     note(spreadKeyOf(), APART_CODE)
     explain(asWarning(apart))
@@ -56,9 +59,20 @@ function applyProposedRanges(answers: readonly Answer[], { sources }: SourcesCon
   })
 }
 
-function compare(quotes: readonly Vote[], config: SourcesConfig): Comparison<Vote> {
+function tooFewFault(
+  majority: readonly Vote[],
+  { needed, countsProviders, count }: Minimum,
+  excluded: Parameters<typeof tooFewSources>[1],
+): Fault {
+  const shortfall = countsProviders
+    ? `${count(majority)} of ${needed} needed providers gave a value.`
+    : `${majority.length} of ${needed} needed sources gave a value.`
+  return tooFewSources(shortfall, excluded, 'Add another source.')
+}
+
+function compare(quotes: readonly Vote[], config: SourcesConfig, minimum: Minimum): Comparison<Vote> {
   const { spreadLimit } = config
-  if (spreadLimit !== undefined) return compareSources(quotes, { ...config, spreadLimit, minSources: minSourcesOf(config) }, 'The sources')
+  if (spreadLimit !== undefined) return compareSources(quotes, { ...config, spreadLimit, minimum }, 'The sources')
   const found = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
   const amounts = found.majority.map(({ amount }) => readDecimal(amount))
   return { ...found, median: medianOf(amounts, 'mean-of-two') }

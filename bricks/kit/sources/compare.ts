@@ -1,4 +1,5 @@
-import { compareDecimals, type Exact, Fault, type MedianConvention, medianOf, readDecimal, subtract } from '..'
+import { add, compareDecimals, type Exact, Fault, type MedianConvention, medianOf, readDecimal, subtract } from '..'
+import { defaultMinSources } from './limits'
 import { describeSpread, findOutliers, isWithinSpread, type Quote, type Spread, sortByAmount } from './majority'
 
 /** With fewer providers, the median is not certain to lie between right values if one of them is wrong. */
@@ -12,7 +13,7 @@ export interface Vote extends Quote {
 /** The settings of a comparison. `spreadLimit` is in percent, like `maxSpread`. */
 export interface ComparisonRules extends Spread {
   spreadLimit: string
-  minSources: number
+  minimum: Minimum
   outliers?: string | undefined
   convention?: MedianConvention
 }
@@ -24,6 +25,8 @@ export interface Comparison<Each> {
   majority: Each[]
   outliers: readonly Each[]
   dissenters: Each[]
+  /** The quotes of which `median` is the median. They can include dissenters. */
+  ranked?: readonly Each[]
   /** The warning for a majority that is only within the spread limit. */
   apart?: string
 }
@@ -31,8 +34,34 @@ export interface Comparison<Each> {
 /** Counts the providers behind some quotes. */
 export const countProviders = (votes: readonly Pick<Vote, 'source'>[]): number => new Set(votes.map(({ source }) => source.provider)).size
 
+/** How much support a value needs, and how it is counted. */
+export interface Minimum {
+  needed: number
+  countsProviders: boolean
+  count(votes: readonly Vote[]): number
+}
+
 /**
- * Returns the median of some quotes, which lies between right values while fewer than half of the providers are wrong. A majority must be
+ * Applies “Min sources” to the sources that were requested. If some but not all share a provider, providers are counted, so that one of them
+ * can neither reach the minimum alone nor be needed for it. Versions without a spread limit always count sources.
+ */
+export function minimumOf(
+  requested: readonly Pick<Vote, 'source'>[],
+  { minSources, spreadLimit }: { minSources: number; spreadLimit?: string | undefined },
+): Minimum {
+  const providers = countProviders(requested)
+  const extra = requested.length - providers
+  if (spreadLimit === undefined || providers === 1 || extra === 0)
+    return { needed: minSources, countsProviders: false, count: ({ length }) => length }
+  const needed = Math.min(minSources, Math.max(defaultMinSources(providers), minSources - extra))
+  return { needed, countsProviders: true, count: countProviders }
+}
+
+/** Ends the sentence about a dissenter that is among the `ranked` quotes. */
+export const STILL_RANKED = ', so it only helps to choose the median among them'
+
+/**
+ * Returns the median of some quotes, in which each provider has one vote. A majority must be
  * within the max spread or, with three providers that are not evenly split, within the spread limit. `subject` names the sources in messages.
  * @throws {Fault} `sources_disagree`.
  */
@@ -50,12 +79,13 @@ export function compareSources<Each extends Vote>(quotes: readonly Each[], rules
   const near = candidates.filter((quote) => cluster.includes(quote) || isWithinSpread(readDecimal(quote.amount), middle, limit))
   const resultOf = (majority: Each[], voters: Each[]) => ({
     median: ballot.medianOf(voters, rules.convention),
+    ranked: voters,
     majority,
     outliers,
     dissenters: without(candidates, majority),
   })
   // A dissenter that is near may be right while one of the cluster is wrong, so it still has a place in the median.
-  if (cluster.length >= rules.minSources) return resultOf(cluster, near)
+  if (rules.minimum.count(cluster) >= rules.minimum.needed) return resultOf(cluster, near)
 
   const amounts = sorted.map(({ source, amount }) => `${source.title} ${amount}`).join(', ')
   const mayBeApart = limit !== rules && countProviders(quotes) >= MIN_PROVIDERS_APART && !isEvenSplit(sorted, rules, ballot)
@@ -113,11 +143,19 @@ function findCluster<Each extends Vote>(sorted: readonly Each[], spread: Spread,
   return clusters.sort((a, b) => weightOf(b.votes) - weightOf(a.votes) || compareDecimals(a.width, b.width))[0]?.votes ?? []
 }
 
-/** Whether each half agrees within itself and contradicts the other. The median would then be a value that no source gives. */
+/**
+ * Whether each half agrees within itself and contradicts the other. The median would then be a value that no source gives. Markets that are
+ * merely spread out differ from that: the gap between their halves is no wider than both halves together.
+ */
 function isEvenSplit(sorted: readonly Vote[], spread: Spread, { isHalf }: Ballot): boolean {
   const at = sorted.findIndex((_, index) => isHalf(sorted.slice(0, index)))
-  const agree = (a?: Vote, b?: Vote) => Boolean(a && b && isWithinSpread(readDecimal(a.amount), readDecimal(b.amount), spread))
-  return at > 0 && agree(sorted[0], sorted[at - 1]) && agree(sorted[at], sorted.at(-1)) && !agree(sorted[at - 1], sorted[at])
+  const amounts = sorted.map(({ amount }) => readDecimal(amount))
+  const [lowest, below, above, highest] = [amounts[0], amounts[at - 1], amounts[at], amounts.at(-1)]
+  if (!lowest || !below || !above || !highest || isWithinSpread(below, above, spread)) return false
+  const widths = add(subtract(below, lowest), subtract(highest, above))
+  return (
+    isWithinSpread(lowest, below, spread) && isWithinSpread(above, highest, spread) && compareDecimals(subtract(above, below), widths) > 0
+  )
 }
 
 const without = <Each>(all: readonly Each[], some: readonly Each[]): Each[] => all.filter((each) => !some.includes(each))

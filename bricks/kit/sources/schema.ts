@@ -65,7 +65,7 @@ export const sourcesConfig = z.object({
     title: 'Max spread',
     widget: 'number',
     unit: '%',
-    description: 'More than half of the values must be this close to each other. The others are excluded.',
+    description: 'More than half of the values must be this close to each other. The others do not count towards “Min sources”.',
   }),
   spreadLimit: spreadLimitSetting(),
   maxSpreadAbs: decimalSetting().default('0').meta({
