@@ -26,7 +26,7 @@ const pricesSchema = z.object({ prices: z.array(z.string()) })
  * estimates nothing and waits for no receipt.
  */
 export async function openPlainScript(rpcUrl: string, sourceUrl: string, pairs: number) {
-  const account = privateKeyToAccount(testKey('plain script'))
+  const account = privateKeyToAccount(testKey(`plain script for ${sourceUrl}`))
   await fundLocal(rpcUrl, account.address)
   const client = createWalletClient({ transport: http(rpcUrl) })
   const chainId = await client.getChainId()
