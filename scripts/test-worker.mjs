@@ -7,7 +7,7 @@ import { seedTestFile } from '../engine/runtime/testing/seed.fixture'
 
 /** These tests compare the time with a clock that cannot be shifted: that of files, MinIO, geth, the supervisor or a recording. */
 const REAL_CLOCK = [
-  /^(scripts|e2e\/conformance|engine\/host\/(supervisor|backup))\//,
+  /^(scripts|e2e\/(aave|conformance)|engine\/host\/(supervisor|backup))\//,
   /^(engine\/cli\/commands\/setup|e2e\/released\/(installations|packed-evidence)|e2e\/storage\/write)\./,
   /^e2e\/.*\.long\.test\./,
 ]

@@ -46,6 +46,7 @@ export async function connectChain(url: string) {
 
   return {
     ...{ url, client, send },
+    address: account.address,
     id: `eip155:${chainId}`,
     isRevive: version.startsWith('eth-rpc/'),
     gasOf: async (hash: Hex) => Number((await receiptOf(hash)).gasUsed),

@@ -10,8 +10,8 @@ import { DEVELOPMENT_ACCOUNT } from './chain.fixture'
 
 const BLOCK_GAS = 60_000_000
 
-/** Starts geth’s development chain on a free port. It mines a block a second, finalizes every 32nd, and keeps the state of 128. */
-export async function startGeth({ chainId, hasGlamsterdam }: { chainId: number; hasGlamsterdam: boolean }) {
+/** Starts geth’s development chain on a free port. It mines a block every `blockS`, finalizes every 32nd, and keeps the state of 128. */
+export async function startGeth({ chainId, hasGlamsterdam, blockS = 1 }: { chainId: number; hasGlamsterdam: boolean; blockS?: number }) {
   const geth = findTool('geth')
   const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-geth-'))
   const genesis = JSON.parse(execFileSync(geth, ['--dev', 'dumpgenesis'], { encoding: 'utf8', stdio: 'pipe' }))
@@ -21,7 +21,7 @@ export async function startGeth({ chainId, hasGlamsterdam }: { chainId: number; 
   writeFileSync(file, JSON.stringify({ ...genesis, gasLimit: numberToHex(BLOCK_GAS) }))
   execFileSync(geth, ['init', '--datadir', dir, file], { stdio: 'pipe' })
 
-  const flags = '--dev --dev.period 1 --cache 128 --http --http.addr 127.0.0.1 --http.port 0 --ipcdisable'.split(' ')
+  const flags = `--dev --dev.period ${blockS} --cache 128 --http --http.addr 127.0.0.1 --http.port 0 --ipcdisable`.split(' ')
   const child = spawn(geth, [...flags, '--datadir', dir], { stdio: ['ignore', 'ignore', 'pipe'] })
   const closed = once(child, 'close')
   const url = await new Promise<string>((resolve, reject) => {

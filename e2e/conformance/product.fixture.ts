@@ -29,12 +29,12 @@ async function startSource() {
   return { server, prices, host: `127.0.0.1:${port}` }
 }
 
-/** Starts an installation, which the scenarios use only through its command line and its API. */
-export async function startProduct(chain: TestChain) {
+/** Starts an installation, which the scenarios use only through its command line and its API. `allow` lists the hosts of more sources. */
+export async function startProduct(chain: TestChain, { allow = [] }: { allow?: readonly string[] } = {}) {
   const source = await startSource()
   // The installation’s own chain has another id than usual, so that the chain under test may have 31337.
   const home = await startAnvil({ chainId: 31_338, blockTimeSeconds: 5, mixedMining: true })
-  const env = { CHAIN_RPC_URL: home.url, PHAT_ALLOW_HOSTS: `${source.host},${new URL(chain.url).host}` }
+  const env = { CHAIN_RPC_URL: home.url, PHAT_ALLOW_HOSTS: [source.host, new URL(chain.url).host, ...allow].join() }
   const log = path.resolve(import.meta.dirname, `../../test-results/conformance-${new URL(chain.url).port}.log`)
   const instance = await startInstance({ env, log })
   const api = createClient({ url: instance.url })
