@@ -3,7 +3,7 @@ import { useCallback } from 'react'
 import { importOnDemand } from '@/app/_client/import-on-demand'
 import { toProblem } from '@/app/_client/problem'
 import { toast } from '@/app/_ui/overlays/toast'
-import type { Fix } from '@/engine/core'
+import { type Fix, type Graph, valueAt } from '@/engine/core'
 import { withBricks } from './catalogue/load-bricks'
 import { applyFix } from './edit/apply-fix'
 import type { Edit } from './edit/nodes'
@@ -21,20 +21,35 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
       // The key must be stored as a secret before the setting can refer to it by name.
       if (fix.kind === 'keep-secret') return store.getState().set({ overlay: { kind: 'keep-secret', fix } })
       const { history, catalogue } = store.getState()
-      if (fix.kind !== 'use-sources') return commitFix(store, fix, applyFix(history.present, fix, catalogue), onApplied)
-      importOnDemand(() => import('./edit/sources/replace-with-sources')).then(
-        ({ replaceWithSources }) =>
-          withBricks(store, ['sources'], () => {
-            // The fix holds copies of settings, so it would undo an edit that was made during the download.
-            const isCurrent = store.getState().history.present === history.present
-            commitFix(store, fix, isCurrent ? replaceWithSources(history.present, fix) : undefined, onApplied)
-          }),
-        (error: unknown) => toast.warn(toProblem(error).detail),
-      )
+      const graph = history.present
+      const commitLoaded = (edit: Edit | undefined) =>
+        withBricks(store, ['sources', 'jump-limit'], () =>
+          // The fix holds copies of settings, so it would undo an edit that was made during the download.
+          commitFix(store, fix, store.getState().history.present === graph ? edit : undefined, onApplied),
+        )
+      const warn = (error: unknown) => toast.warn(toProblem(error).detail)
+      if (fix.kind === 'use-sources')
+        return void importOnDemand(() => import('./edit/sources/replace-with-sources')).then(
+          ({ replaceWithSources }) => commitLoaded(replaceWithSources(graph, fix)),
+          warn,
+        )
+      const edit = applyFix(graph, fix, catalogue)
+      if (!edit || fix.kind !== 'upgrade-node' || !loosensRange(graph, fix)) return commitFix(store, fix, edit, onApplied)
+      importOnDemand(() => import('@/engine/workflow/source/entries/proposed-range')).then(({ placeLoosenedRange }) => {
+        const placed = placeLoosenedRange(edit.graph, fix.node)
+        if (placed) commitLoaded({ ...edit, graph: placed })
+        else toast.warn(editorTexts.fixes.noHold)
+      }, warn)
     },
     [store],
   )
 }
+
+/** Whether an upgrade makes the ranges of Sources 1 proposed ones, which may belong in a Jump limit. */
+const loosensRange = ({ nodes }: Graph, { node, config: { sources } }: Extract<Fix, { kind: 'upgrade-node' }>): boolean =>
+  nodes.some(({ id, version }) => id === node && version === 1) &&
+  Array.isArray(sources) &&
+  sources.some((source) => valueAt(source, ['guards', 'proposedRange']))
 
 function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined, onApplied?: () => void): void {
   if (!edit) return void toast.warn(editorTexts.fixes.gone)

@@ -144,8 +144,9 @@ describe('a range', () => {
     expect(brick.source.refuseAmount(brick.config.parse(settings), String(price))).toMatchObject({ code: 'out_of_bounds' })
   })
 
-  it('gets a warning in version 1 if several providers could outrank it', () => {
+  it('gets a warning in version 1', () => {
     expect(v1.replaced.differs(v1.config.parse(guarded({ range })))).toContain('refuses a crash')
-    expect(v1.replaced.differs(v1.config.parse(guarded({ range }, 'one.example')))).toBeUndefined()
+    expect(v1.replaced.differs(v1.config.parse(guarded({ range }, 'one.example')))).toContain('nothing to release')
+    expect(v1.replaced.differs(v1.config.parse(guarded({}, 'one.example')))).toBeUndefined()
   })
 })

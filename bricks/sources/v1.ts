@@ -7,22 +7,29 @@ import { voterOf } from './read-source'
 /** Version 1 applies every range before it compares the sources, has no spread limit, and gives each URL a vote. */
 export default { ...defineSources(1), replaced: { differs, ask } }
 
+const ONE_PROVIDER = {
+  question: 'Should a Jump limit hold such a value until you release it?',
+  keep: 'Upgrade, keep the range',
+  loosen: 'Upgrade, hold such a value',
+}
+const SEVERAL_PROVIDERS = {
+  question: 'May sources that agree outrank the ranges? A range that you keep still refuses such a crash.',
+  keep: 'Upgrade, keep the ranges',
+  loosen: 'Upgrade, let sources outrank them',
+}
+
 const hasRange = (sources: SourcesConfig['sources']): boolean => sources.some(({ guards: { range } }) => range?.min || range?.max)
 
 /** Version 1 does not record whether a range was proposed or typed. */
 function ask({ sources }: SourcesConfig, settings: Readonly<Record<string, unknown>>) {
-  if (!hasRange(sources) || countProviders(sources.map(voterOf)) < 2) return undefined
-  return {
-    question: 'May sources that agree outrank the ranges? A range that you keep still refuses such a crash.',
-    keep: 'Upgrade, keep the ranges',
-    loosen: 'Upgrade, let sources outrank them',
-    settings: loosenRanges(settings),
-  }
+  if (!hasRange(sources)) return undefined
+  const texts = countProviders(sources.map(voterOf)) < 2 ? ONE_PROVIDER : SEVERAL_PROVIDERS
+  return { ...texts, settings: loosenRanges(settings) }
 }
 
 function differs({ sources, maxSpread }: SourcesConfig): string | undefined {
   const providers = countProviders(sources.map(voterOf))
-  if (providers < 2) return undefined
+  if (providers < 2) return hasRange(sources) ? 'This version refuses a crash beyond its range, and leaves nothing to release.' : undefined
   const faults = [
     hasRange(sources) && 'refuses a crash beyond a range even if all sources show it',
     providers >= MIN_PROVIDERS_APART && maxSpread !== '0' && `gives no value while the sources are more than ${maxSpread}\u00a0% apart`,

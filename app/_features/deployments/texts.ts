@@ -72,9 +72,10 @@ export const deploymentTexts = {
       holds: 'These ranges hold even if all sources agree.',
       brick: (title: string, node: string) => `Range of ${title} (${node}):`,
       review: 'Review ranges',
-      question: 'May sources that agree outrank a range?',
+      question: 'May a real move pass a range?',
+      oneProvider: 'It has one provider, so a Jump limit would hold a value outside the range until you release it.',
       explanation:
-        'Select the ranges to loosen. Any move that the sources agree on then passes, but a range above zero still refuses zero. A range that you keep also refuses a real crash, and consumers may go on using the old value.',
+        'Select the ranges to loosen. Any move that independent sources agree on then passes, but a range above zero still refuses zero. A range that you keep also refuses a real crash, and consumers may go on using the old value.',
       keep: 'Keep the ranges',
       loosen: 'Loosen the selected',
     },

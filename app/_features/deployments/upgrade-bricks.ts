@@ -1,18 +1,30 @@
 import { preserveParameterBindings } from '@/app/_editor/edit/preserve-parameter-bindings'
 import { catalogue, contentOf, listOverrulingRanges, loosenRange, type OverrulingRange } from '@/engine/analysis/consequences'
 import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
+import { placeLoosenedRange } from '@/engine/workflow/source/entries/proposed-range'
+import { deploymentTexts } from './texts'
 
 /**
  * Applies every brick upgrade that the compiler offers for a graph. None of them loosens a range: `ask` returns the bricks whose ranges the
  * owner wants loosened, or null to cancel.
  */
 export async function upgradeBricks(graph: Graph, ask: (ranges: OverrulingRange[]) => Promise<string[] | null>): Promise<Graph | null> {
-  const upgrades = compile(graph, catalogue).diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? [])
-  const upgraded = applyUpgrades(graph, upgrades)
+  const { diagnostics } = compile(graph, catalogue)
+  const upgraded = applyUpgrades(
+    graph,
+    diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? []),
+  )
   const content = contentOf(upgraded)
-  const ranges = (content ? listOverrulingRanges(content) : []).filter(({ node }) => graph.nodes.some(({ id }) => id === node))
+  const overruling = (content ? listOverrulingRanges(content) : []).filter(({ node }) => graph.nodes.some(({ id }) => id === node))
+  // A single provider’s range is only questioned in Sources 1, which does not record whether the owner typed it.
+  const single = graph.nodes
+    .filter(({ id, brick }) => brick === 'sources' && diagnostics.some((one) => one.node === id && one.choices && upgradeFixOf(one)))
+    .filter(({ id }) => !overruling.some(({ node }) => node === id) && loosen(upgraded, id))
+    .map(({ id }) => ({ node: id, title: 'Sources', message: deploymentTexts.notices.ranges.oneProvider }))
+  const ranges = [...overruling, ...single]
   const chosen = ranges.length > 0 ? await ask(ranges) : []
-  if (!chosen) return null
-  const nodes = upgraded.nodes.map((node) => (chosen.includes(node.id) ? loosenRange(node) : node))
-  return preserveParameterBindings(graph, { graph: { ...upgraded, nodes } }).graph
+  return chosen && preserveParameterBindings(graph, { graph: chosen.reduce((edited, id) => loosen(edited, id) ?? edited, upgraded) }).graph
 }
+
+const loosen = (graph: Graph, id: string): Graph | undefined =>
+  placeLoosenedRange({ ...graph, nodes: graph.nodes.map((node) => (node.id === id ? loosenRange(node) : node)) }, id)

@@ -24,7 +24,7 @@ export function confirmedSettings(graph: Graph, node: GraphNode): Settings {
 /** Adds a source to a Sources brick, or replaces the one at `index`, and puts the proposed ranges where they now belong. */
 export function storeSource(graph: Graph, node: GraphNode, source: ConfirmedSource & { name?: string }, index?: number): Graph {
   const guards = canProposeRange(node) ? source.guards : withPlainRange(source.guards)
-  return place(graph, node, withSource(confirmedSettings(graph, node), { ...source, guards }, index))
+  return place(graph, node, withSource(confirmedSettings(graph, node), { ...source, guards }, index), index)
 }
 
 /**
@@ -36,18 +36,29 @@ export function placeProposedRange(graph: Graph, id: string): Graph {
   return node ? place(graph, node, confirmedSettings(graph, node)) : graph
 }
 
-function place(graph: Graph, node: GraphNode, settings: Settings): Graph {
+/** Places the ranges that an upgrade has loosened. Returns undefined if a single provider’s range cannot become a hold. */
+export function placeLoosenedRange(graph: Graph, id: string): Graph | undefined {
+  const placed = placeProposedRange(graph, id)
+  const settings = placed.nodes.find((node) => node.id === id)?.config ?? {}
+  return providersOf(settings).size === 1 && sourcesIn(settings).some((source) => source?.guards.proposedRange) ? undefined : placed
+}
+
+const providersOf = (settings: Settings) =>
+  new Set(sourcesIn(settings).map((_, at) => providerOf(String(valueAt(settings, ['sources', at, 'request', 'url'])))))
+
+/** A hold takes the range of the entry at `preferred`, if that has one. */
+function place(graph: Graph, node: GraphNode, settings: Settings, preferred = 0): Graph {
   const withSettings = (edited: Graph, config: Settings) => ({
     ...edited,
     nodes: edited.nodes.map((each) => (each.id === node.id ? { ...each, config } : each)),
   })
   if (!canProposeRange(node)) return withSettings(graph, settings)
   const sources = sourcesIn(settings)
-  const providers = new Set(sources.map((_, at) => providerOf(String(valueAt(settings, ['sources', at, 'request', 'url'])))))
+  const providers = providersOf(settings)
   // An invalid entry cannot take the range back, so its hold stays.
   if (providers.size === 1 && sources.includes(undefined) && heldRangeOf(graph, node.id))
     return withSettings(graph, withoutProposals(settings))
-  const range = sources
+  const range = [sources[preferred], ...sources]
     .map((source) => source?.guards.proposedRange)
     .find((each) => isDecimal(each?.min) && isDecimal(each?.max) && Number(each.min) < Number(each.max))
   const held = providers.size === 1 && range && withHold(graph, node.id, range)
