@@ -10,6 +10,7 @@ import {
   choicesOfReader,
   confirmedSettings,
   findReader,
+  type Guards,
   givesNumber,
   type NamedSource,
   type ReaderInGraph,
@@ -68,6 +69,8 @@ export async function confirmEntry(
 ): Promise<Outcome> {
   const { choices, responseFile, requestFlags, combine = entry.combine } = source
   if (choices.final) throw new UsageError('Sources reads live numbers. For a final result, confirm its URL with --final and --out.')
+  if (source.proposesRange && !canProposeRange(node))
+    throw new UsageError('--range proposed needs version 2 of Sources. Upgrade the brick, or pass --range MIN..MAX.')
   const name = `${source.name}, source “${entry.name}”`
   const request = withRequestFlags(entry.request, requestFlags)
   if (requestFlags.some((flag) => flag.name !== 'redirect-host')) refusePlainKeys(request)
@@ -79,7 +82,7 @@ export async function confirmEntry(
   const own = { ...choicesOfReader(entry.format, { confirmed: entry.confirmed }, response.text), final: false }
   const proposal = reviewSource(response, withNewChoices(own, choices), combine, { ...entry.guards, ...source.guards })
   // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
-  const { maxAgeMs, ...kept } = entry.guards
+  const { maxAgeMs, ...kept } = source.proposesRange ? withoutRange(entry.guards) : entry.guards
   const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes
   const proposed = canProposeRange(node) && !kept.range ? asProposed(proposal.guards) : proposal.guards
   const guards = guardsOf({ ...proposal, guards: { ...proposed, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
@@ -87,6 +90,11 @@ export async function confirmEntry(
   const confirmed = sourceOf(review, withRoomFor(response.text, request))
   if (!confirmed) return { reviews: [review] }
   if (!givesNumber(confirmed)) throw new UsageError('Sources compares numbers. Choose one with --value.')
+  if (guards.positive && Number(proposal.result?.value) <= 0)
+    return {
+      reviews: [review],
+      objection: `The source “${entry.name}” gives 0 or less, which every run would refuse. If that is right, allow it with --range MIN..MAX.`,
+    }
   const range = rangeOf(guards)
   const objection = range && describeOutOfRange(range, proposal.result?.value, `the source “${entry.name}”`, !guards.range)
   if (objection) return { reviews: [review], objection }
@@ -102,6 +110,10 @@ export async function confirmEntry(
     ],
   }
 }
+
+/** A price still refuses 0, even if the crash in its history makes the new proposal signed. */
+const withoutRange = ({ range, proposedRange, ...others }: Guards): Guards =>
+  Number((range ?? proposedRange)?.min) > 0 ? { ...others, positive: true } : others
 
 /** Reads another source of the list. Its value is the fault if that fails. */
 async function currentValueOf({ name, request, format, confirmed, combine }: NamedSource, network: Network): Promise<NamedValue> {

@@ -58,7 +58,7 @@ export function guardsOf(
       `--max-age needs a time, which ${maskKeys(name, name)} lacks, and does not apply to a final result. Choose the time with --time.`,
     )
   if (isFinal && given.openingHours !== undefined) throw new UsageError('--opening-hours does not apply to a final result.')
-  return result ? { ...guards, ...('range' in given && { proposedRange: undefined }), ...given } : {}
+  return result ? { ...guards, ...('range' in given && { proposedRange: undefined, positive: undefined }), ...given } : {}
 }
 
 /** Adds choices to those of a confirmation. A corrected layout keeps the others, whereas the paths of another format mean nothing. */
@@ -110,6 +110,7 @@ export async function confirmInWorkflow(
   { network, nowMs }: { network: Network; nowMs: number },
 ): Promise<Outcome> {
   const { node, maxAge, bound, list } = reader
+  if (source.proposesRange) throw new UsageError('--range proposed needs a Sources brick. Give this reader a range with --range MIN..MAX.')
   const ownBound = boundOfValue(graph, reader)
   const range = ownBound && source.guards.range
   const existing = ('maxAgeMs' in source.guards && maxAge) || ('range' in source.guards && !range && bound)

@@ -28,9 +28,11 @@ export function describeOutOfRange(
 ): string | undefined {
   if (typeof value !== 'string' || !isDecimal(value)) return undefined
   const compareTo = (limit: string) => (isDecimal(limit) ? compareDecimals(readDecimal(value), readDecimal(limit)) : 0)
-  return compareTo(min) < 0 || compareTo(max) > 0
-    ? `The value ${value} is outside the range ${min}..${max} of ${owner}${isProposed ? ', which was proposed for it' : ', so every run would refuse it'}. If the value is right, give a new range with --range MIN..MAX.`
-    : undefined
+  if (compareTo(min) >= 0 && compareTo(max) <= 0) return undefined
+  const advice = isProposed
+    ? 'which was proposed for it. Check that its unit has not changed. If the move is real, pass --range proposed for a new proposal, or --range MIN..MAX for a fixed range'
+    : 'so every run would refuse it. If the value is right, give a new range with --range MIN..MAX'
+  return `The value ${value} is outside the range ${min}..${max} of ${owner}, ${advice}.`
 }
 
 /** Gives a Bound a new range. */

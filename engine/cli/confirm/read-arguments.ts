@@ -15,6 +15,8 @@ export interface SourceArgument {
   choices: SourceChoices
   combine: Combination | undefined
   guards: Guards
+  /** Set by `--range proposed`, which replaces the range of an entry of Sources with a new proposal. */
+  proposesRange: boolean
   requestFlags: Flag[]
   /** The source’s name in a Sources brick. */
   entryName: string | undefined
@@ -68,13 +70,15 @@ function readSource(name: string, flags: readonly Flag[]): SourceArgument {
   const [combine, maxAge, range, hours] = [last('combine')?.value, last('max-age'), last('range'), last('opening-hours')]
   const known = COMBINATIONS.find((each) => each === combine)
   if (combine !== undefined && !known) throw new UsageError(`--combine takes ${COMBINATIONS.join(', ')}, not “${combine}”.`)
+  const proposesRange = range?.value === 'proposed'
   return {
     name,
+    proposesRange,
     choices: readChoices(flags),
     combine: known,
     guards: {
       ...(maxAge && { maxAgeMs: maxAge.value === undefined ? undefined : readDuration(maxAge.value, '--max-age') }),
-      ...(range && { range: range.value === undefined ? undefined : readRange(range.value) }),
+      ...(range && !proposesRange && { range: range.value === undefined ? undefined : readRange(range.value) }),
       ...(hours && { openingHours: hours.value === undefined ? undefined : readOpeningHours(hours.value) }),
     },
     requestFlags: flags.filter((each) => REQUEST_FLAGS.includes(each.name)),

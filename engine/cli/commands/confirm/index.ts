@@ -63,6 +63,7 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --final (with --when: a result that no longer changes; --no-final for a live value)
 --publishes continuously|hourly|daily|working-days|weekly|monthly|quarterly|yearly
 --max-age 3h  --range MIN..MAX (write a negative one as --range=-5..5)
+--range proposed (replace the range of a workflow’s source with a new proposal)
 --format json|csv|xml  --delimiter comma|semicolon|tab|pipe|spaces  --header-row N (0 for none)
 
 Exit 0: no question is open. Only then does the command write a file.
