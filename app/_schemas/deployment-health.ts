@@ -15,7 +15,7 @@ const heldValueSchema = z.object({
   expected: z
     .object({ min: z.string(), max: z.string() })
     .optional()
-    .meta({ description: 'The expected range, if the value is outside it.' }),
+    .meta({ description: 'The expected range, if the value is outside it. An empty end is no limit.' }),
   sinceMs: timeMs,
   releaseMs: timeMs.nullable().meta({ description: 'From when a run releases the value if it lasts. Null if only the owner can.' }),
   acceptance: z.record(z.string(), z.string()).meta({ description: 'The brick’s settings with which a new version accepts the value.' }),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type ConfigIssue, compareDecimals, decimalSetting, durationSetting, readDecimal, signedDecimalSetting } from '../kit'
+import { type ConfigIssue, compareDecimals, decimalSetting, durationSetting, isDecimal, readDecimal, signedDecimalSetting } from '../kit'
 
 export const v1ConfigSchema = z.object({
   percent: decimalSetting()
@@ -28,6 +28,12 @@ export const v1ConfigSchema = z.object({
 
 const { percent: _, ...releaseSettings } = v1ConfigSchema.shape
 
+const rangeEnd = () =>
+  z
+    .string()
+    .refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')
+    .optional()
+
 export const configSchema = z.object({
   percent: z
     .string()
@@ -37,12 +43,18 @@ export const configSchema = z.object({
     )
     .default('10')
     .meta({ ...v1ConfigSchema.shape.percent.meta(), placeholder: 'no limit' }),
-  expectedMin: signedDecimalSetting().optional().meta({
+  expectedMin: rangeEnd().meta({
     title: 'Expected min',
     widget: 'number',
-    description: 'A lower value is held, even the first one. After a release, the range follows the new level.',
+    placeholder: 'no limit',
+    description: 'A lower value is held. Releasing it moves this limit below that value. A min above 0 always refuses 0 and less.',
   }),
-  expectedMax: signedDecimalSetting().optional().meta({ title: 'Expected max', widget: 'number', description: 'A higher value is held.' }),
+  expectedMax: rangeEnd().meta({
+    title: 'Expected max',
+    widget: 'number',
+    placeholder: 'no limit',
+    description: 'A higher value is held. Releasing it moves this limit above that value.',
+  }),
   ...releaseSettings,
   proposed: z.boolean().optional().meta({
     title: 'Proposed for one provider',
@@ -76,11 +88,9 @@ export function checkConfig(config: Config): ConfigIssue[] {
 
 function checkRange({ percent, expectedMin: min, expectedMax: max }: Config): ConfigIssue[] {
   const issue = (path: string, message: string) => [{ code: 'bad_value', path, message }]
-  if (min === undefined && max === undefined)
-    return percent === '' ? issue('percent', 'Nothing would be held. Enter a Max jump, or an Expected min and an Expected max.') : []
-  if (min === undefined || max === undefined)
-    return issue(min === undefined ? 'expectedMin' : 'expectedMax', 'Enter both Expected min and Expected max, or clear both.')
-  return compareDecimals(readDecimal(min), readDecimal(max)) < 0
+  if (!min && !max && percent === '')
+    return issue('percent', 'Nothing would be held. Enter a Max jump, an Expected min or an Expected max.')
+  return !min || !max || compareDecimals(readDecimal(min), readDecimal(max)) < 0
     ? []
     : issue('expectedMin', `Expected min (${min}) must be below Expected max (${max}).`)
 }

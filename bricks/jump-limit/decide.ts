@@ -16,7 +16,7 @@ import { isReleased } from '../kit/numbers/released-range'
 import { parseDate } from '../kit/standards/time-zones/parse-date'
 import { eventTimeMs } from '../kit/time/event-time'
 import type { Config } from './config'
-import { crossedEnd, expectedRange } from './expected-range'
+import { crossedEnd, describeRange, expectedRange, isPositive } from './expected-range'
 import { readState, type State, startingState } from './state'
 
 const HUNDRED = readDecimal('100')
@@ -55,7 +55,7 @@ function decide(config: Config, state: State, { amount, nowMs, eventMs, isInRang
   const surprise =
     reference && percent !== '' && !isNear(amount, reference.amount, percent)
       ? `more than ${percent}\u00a0% from the last written value, ${reference.amount}`
-      : range && crossedEnd(amount, range) && `outside the expected range of ${range.min} to ${range.max}`
+      : range && crossedEnd(amount, range) && `outside the expected range of ${describeRange(range)}`
   if (!surprise)
     return reference || range
       ? { next: passed }
@@ -75,12 +75,22 @@ function decide(config: Config, state: State, { amount, nowMs, eventMs, isInRang
   }
 }
 
+/** Refuses a price of 0 or less. If it were only held, a release could write it. @throws {Fault} `out_of_bounds`. */
+export function assertValid({ expectedMin }: Config, value: Value): void {
+  const amount = amountOf(value)
+  if (amount !== undefined && isPositive(expectedMin) && !isPositive(amount))
+    throw new Fault('out_of_bounds', `${amount} is not above zero, so it cannot be written or released.`, {
+      remedy: 'Check its source. If the number can be zero or negative, set Expected min in Jump limit to 0 or less.',
+    })
+}
+
 /** Decides whether the input is held, and stores the new state. */
 export function holds(context: GateContext<Config>): boolean {
   const { config, inputs, nowMs, state, settled, remember, explain } = context
   const amount = amountOf(inputs.value)
   if (amount === undefined)
     throw new Fault('input_missing', 'No number arrived at Jump limit.', { remedy: 'Wire a decimal or a price to it.' })
+  assertValid(config, amount)
   const { next, reason } = decide(config, startingState(state, settled), {
     amount,
     nowMs,
@@ -103,8 +113,12 @@ export function quietRange(config: Config, stored: Value): QuietRange | undefine
   if (!reference || jump) return undefined
   const value = Number(reference.amount)
   const width = percent === '' ? Infinity : Math.abs(value) * ((Number(percent) / 100) * (1 - FLOAT_MARGIN) - FLOAT_MARGIN)
-  const { min = -Infinity, max = Infinity } = expectedRange(config, state).range ?? {}
-  return { above: Math.max(value - width, Number(min)), below: Math.min(value + width, Number(max)), untilMs: Number.POSITIVE_INFINITY }
+  const { min, max } = expectedRange(config, state).range ?? {}
+  return {
+    above: Math.max(value - width, Number(min || -Infinity)),
+    below: Math.min(value + width, Number(max || Infinity)),
+    untilMs: Number.POSITIVE_INFINITY,
+  }
 }
 
 /** Describes the value that the newest run held, if it held one. */

@@ -1,6 +1,7 @@
 import { defineBrick, formatDuration, formatType, type PortValues } from '../kit'
 import { type Config, checkConfig, type configSchema, type v1ConfigSchema } from './config'
-import { heldValue, holds, quietRange } from './decide'
+import { assertValid, heldValue, holds, quietRange } from './decide'
+import { describeRange } from './expected-range'
 import { afterWrite, readState } from './state'
 
 /** Defines either version. They differ only in their settings. */
@@ -24,7 +25,7 @@ export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema |
     },
     stateful: true,
     // `withheldOutputs` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
-    flow: { hold: { holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined } },
+    flow: { hold: { assertValid, holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined } },
     check: ({ config }) => checkConfig(config),
     codes: {
       jump_limit_wide: {
@@ -40,12 +41,8 @@ export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema |
       subtitle: ({ percent, proposed }: Config) => (percent !== '' ? 'From the last write' : proposed ? 'Proposed range' : 'Your range'),
       rows: ({ percent, expectedMin, expectedMax, releaseAfterMs, acceptedValue }: Config) => [
         ...(percent === '' ? [] : [{ label: 'Max jump', value: `${percent}\u00a0%` }]),
-        ...(expectedMin && expectedMax
-          ? [
-              { label: 'Min', value: expectedMin },
-              { label: 'Max', value: expectedMax },
-            ]
-          : []),
+        ...(expectedMin ? [{ label: 'Min', value: expectedMin }] : []),
+        ...(expectedMax ? [{ label: 'Max', value: expectedMax }] : []),
         { label: 'Release', value: releaseAfterMs === undefined ? 'by the owner' : `after ${formatDuration(releaseAfterMs)}` },
         ...(acceptedValue === undefined ? [] : [{ label: 'Accepted', value: acceptedValue }]),
       ],
@@ -53,7 +50,7 @@ export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema |
     execute: (context): PortValues => (holds(context) ? {} : { value: context.inputs.value ?? null }),
   })
 
-function describeLimits({ percent, expectedMin, expectedMax }: Config): string {
-  const range = expectedMin && expectedMax && `a value outside ${expectedMin} to ${expectedMax}`
+function describeLimits({ percent, expectedMin: min = '', expectedMax: max = '' }: Config): string {
+  const range = (min || max) && `a value outside ${describeRange({ min, max })}`
   return [percent && `a jump of more than ${percent}\u00a0%`, range].filter(Boolean).join(' or ') || 'a jump'
 }

@@ -76,16 +76,20 @@ it('reports settings that would not do what they seem to', () => {
 })
 
 const PRICE = { percent: '', expectedMin: '16', expectedMax: '400' }
+const PROPOSED = { ...PRICE, proposed: true }
 const SIGNED = { percent: '', expectedMin: '-50', expectedMax: '50' }
 
 // “!” marks a value that must be held, and “+” one that the owner releases for that run only.
 it.each([
   ['a first value in cents', PRICE, '8000! 80'],
-  ['any move within the range', PRICE, '80 16 400 400.01! 15.99! 0!'],
-  ['a crash that then hovers around the old min', PRICE, '80 12! 12+ 11 17 15 2.4 2.39! 60 61!'],
-  ['a reply in cents after a collapse', PRICE, '80 0.8+ 0.7 70!'],
+  ['any move within the range', PRICE, '80 16 400 400.01! 15.99!'],
+  ['a crash that then hovers around the old min', PROPOSED, '80 12! 12+ 11 17 15 2.4 2.39! 80 180 181!'],
+  ['a typed range after releases', PRICE, '80 12+ 6 5.9! 400 401! 500+ 1000 1001! 16'],
+  ['no max', { ...PRICE, expectedMax: '' }, '15! 9000000 12+ 6 5! 9000000'],
+  ['no min', { ...PRICE, expectedMin: '' }, '401! 0 -9000 500+ 1000 1001!'],
+  ['a reply in cents after a collapse', PROPOSED, '80 0.8+ 0.7 70!'],
   ['a released first value', PRICE, '8000! 8000+ 8100'],
-  ['a narrow range', { ...PRICE, expectedMin: '1', expectedMax: '1.25' }, '1 0.5+ 0.4 0.39! 0.625 0.63!'],
+  ['a narrow range', { ...PRICE, expectedMin: '1', expectedMax: '1.25' }, '1 0.5+ 0.4 0.39! 1.25 1.26!'],
   ['a signed series', SIGNED, '1 0 -30 60! 60+ -50 160 161! -51! -200+ -400 -401! 160'],
   ['a range from 0', { ...SIGNED, expectedMin: '0' }, '-1! 0 50'],
   ['both limits', { ...PRICE, percent: '10' }, '17 20! 15.9! 16'],
@@ -122,8 +126,19 @@ it('keeps a moved range when the feed has a newer value, and drops it for a new 
 
 it.each([
   [{ percent: '' }, 'percent'],
-  [{ expectedMin: '1' }, 'expectedMax'],
+  [{ percent: '', expectedMin: '', expectedMax: '' }, 'percent'],
   [{ expectedMin: '2', expectedMax: '2' }, 'expectedMin'],
 ])('refuses the limits %j', (config, path) => {
   expect(jumpLimit.check?.({ config: jumpLimit.config.parse(config), inputs: {} })).toMatchObject([{ code: 'bad_value', path }])
+})
+
+it.each(['expectedMin', 'expectedMax'])('takes an empty %s as no limit', (end) => {
+  expect(jumpLimit.check?.({ config: jumpLimit.config.parse({ ...PRICE, [end]: '' }), inputs: {} })).toEqual([])
+})
+
+it.each(['0', '-1'])('refuses a released price of %s, and does not follow a feed that holds it', async (value) => {
+  const run = runBrick(jumpLimit, { config: PRICE, inputs: { value }, released: { min: '-5', max: '80' } })
+  await expect(run).rejects.toMatchObject({ code: 'out_of_bounds' })
+  const { reasons } = await runBrick(jumpLimit, { config: PRICE, inputs: { value: '1' }, settled: [{ amount: value, updatedAtMs: 1 }] })
+  expect(reasons).toEqual(['Held: 1 is outside the expected range of 16 to 400'])
 })

@@ -3,7 +3,9 @@ import { isDecimal, type SettledValue, type Value } from '../kit'
 
 const decimal = z.string().refine(isDecimal)
 const timedSchema = z.object({ amount: decimal, timeMs: z.int() })
-const rangeSchema = z.object({ min: decimal, max: decimal })
+/** An empty end is no limit. */
+const end = decimal.or(z.literal(''))
+const rangeSchema = z.object({ min: end, max: end })
 
 const stateSchema = z.object({
   /** The last value that was written. */

@@ -6,7 +6,7 @@ import { answerGuide, guideAnswers } from './guide'
 import { startGuide } from './guide.fixture'
 
 test.each([
-  ['Always', undefined, { percent: '25' }],
+  ['Always', undefined, { percent: '25', expectedMin: '0.00000001' }],
   ['It moved, or time is up', '1', { percent: '25', expectedMin: '0.2', expectedMax: '5' }],
   ['Always', '-3', { percent: '', expectedMin: '-50', expectedMax: '50' }],
   ['It did not jump', '1', { expectedMin: '0.2', expectedMax: '5' }],

@@ -6,6 +6,8 @@ import { isRecord } from '../versions/same'
 
 /** Holds a misplaced decimal point, and passes an ordinary day’s move. */
 const MAX_JUMP_PERCENT = '25'
+/** The lowest price that a feed with 8 decimals can hold. */
+const MIN_PRICE = '0.00000001'
 
 /** Returns the graph’s Form and its first number, if it has one. */
 export function findTypedNumber({ nodes }: Graph): { form: GraphNode; field: string } | undefined {
@@ -24,7 +26,8 @@ export function guardTypedNumber(start: Graph, typical?: string): Graph {
   const next = start.nodes.find(({ id }) => users.includes(id))
   if (!next) return start
   const range = typical === undefined ? undefined : proposeRange(typical, { value: { path: `$.${field}`, as: 'decimal' } })
-  const expected = range && { expectedMin: range.min, expectedMax: range.max }
+  const writesFeed = start.nodes.some(({ brick }) => brick === 'feed-write')
+  const expected = range ? { expectedMin: range.min, expectedMax: range.max } : writesFeed && { expectedMin: MIN_PRICE }
   // Without a sample, a dry run uses 100, which the range might hold.
   const graph = range && !valueAt(form.config, ['samples', field]) ? setConfig(start, form.id, ['samples', field], typical).graph : start
   const chosen = graph.nodes.find(({ id, brick }) => brick === 'jump-limit' && users.includes(id))

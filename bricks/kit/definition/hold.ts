@@ -9,7 +9,7 @@ export interface HeldValue {
   reference: string
   /** Set if no value has been written yet. */
   isFirst?: boolean | undefined
-  /** The expected range, if the value is outside it. */
+  /** The expected range, if the value is outside it. An empty end is no limit. */
   expected?: { min: string; max: string } | undefined
   /** The time of the first run that was held. */
   sinceMs: number
@@ -26,6 +26,8 @@ export interface HeldValue {
  * deployment failing, and raises an alert.
  */
 export interface HoldSpec<Config> {
+  /** Throws the fault with which `holds` refuses a value in every state, if there is one. */
+  assertValid(config: Config, value: Value): void
   /** Decides whether the input is held, and stores the state. The brick’s `execute` must output its `value` exactly if this is false. */
   holds(context: GateContext<Config>): boolean
   /** Returns a range in which `holds` is certain to be false and not to affect later runs, so that a backtest may skip the call. */

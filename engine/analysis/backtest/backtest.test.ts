@@ -34,6 +34,18 @@ describe('a feed', () => {
     expect((await run(gated, historyOf([400, ...repeat(40, 5)]))).minutes).toEqual([0, 4])
   })
 
+  test('behind a positive expected range fails only the run that reads 0', async () => {
+    const limit: Node = ['jump-limit', { percent: '', expectedMin: '16' }]
+    const graph = workflow({ limit, gate: ['deviation'], feed: ['feed-write'] }, [
+      'agree.value limit.value',
+      'limit.value gate.value',
+      ...GATED,
+    ])
+    const { minutes, own } = await run(graph, historyOf([80, 0, 90]))
+    expect(minutes).toEqual([0, 2])
+    expect(own?.failures).toMatchObject({ count: 1 })
+  })
+
   test('is compared as it is rounded on chain', async () => {
     const { own } = await run(feedWorkflow({}, { feed: ['feed-write', { decimals: 0 }] }), historyOf(repeat(200.5, 3)))
     expect(own?.count).toBe(1)
@@ -157,5 +169,7 @@ test('every template is backtested, or refused with a reason', async () => {
       ({ noted }) => tested.push(noted.includes('left out') ? `${slug} in part` : slug),
       (error) => expect(error.code, `${slug}: ${error.message}`).toMatch(/^(backtest_unsupported|backtest_no_data|does_not_compile)$/),
     )
-  expect(tested).toEqual(expect.arrayContaining(['eth-usd-feed', 'twap-feed', 'gas-price', 'peg-lost', 'dot-usd-pool', 'sensor-readings in part']))
+  expect(tested).toEqual(
+    expect.arrayContaining(['eth-usd-feed', 'twap-feed', 'gas-price', 'peg-lost', 'dot-usd-pool', 'sensor-readings in part']),
+  )
 })

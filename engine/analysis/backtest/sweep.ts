@@ -24,7 +24,10 @@ export async function sweep({ subject, runs, runTail, configs, onProgress }: Rep
   const { id } = gate.step
   const holder = holderBefore(subject, id)
   const withHolderResult = (passes: boolean) =>
-    withExecute(subject.program, holder?.step.id, ({ inputs: { value = null } }): PortValues => (passes ? { value } : {}))
+    withExecute(subject.program, holder?.step.id, ({ inputs: { value = null } }): PortValues => {
+      holder?.spec.assertValid(holder.step.config, value)
+      return passes ? { value } : {}
+    })
   const [program, limited] = [withHolderResult(true), withHolderResult(false)]
   const after = stepsAfter(program, id)
   const affected = holder ? stepsAfter(program, holder.step.id).all : after.all

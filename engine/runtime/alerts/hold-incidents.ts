@@ -16,7 +16,7 @@ export const heldNameOf = ({ subject, overText }: Incident): string | undefined 
 export const holdIncidentsOf = (deploymentId: Hex, held: readonly HeldAt[] = []): Incident[] =>
   held.map(({ node, name, value, reference, expected, sinceMs, releaseMs }) => {
     const surprise = expected
-      ? `outside the expected range of ${expected.min} to ${expected.max}`
+      ? `outside the expected range of ${expected.min || '−∞'} to ${expected.max || '∞'}`
       : `too far from the last written value, ${reference}`
     const automatic = releaseMs === null ? '' : `, or until ${new Date(releaseMs).toISOString()} if it lasts`
     return {

@@ -31,6 +31,7 @@ const DAY_MS = 86_400_000
 /** These names and units cover what one season cannot show: frost, a dry day, or a negative price for power. */
 const SIGNED_NAME = /(?<!at)temp|(?<!ex)change|delta|diff|return|growth|funding|spread|pnl|anomal|inflation|dew|\bt ?(?:min|max|avg|2 ?m)\b/
 const SIGNED_UNIT = /°[CF]|deg ?[CF]|celsius|(?:\/|per)[ _]?[kM]Wh/i
+const COIN_LABEL = /usd[tc]\b|\b(?:btc|xbt|eth)(?:usd|eur)?\b|coins?\b|crypto|\btokens?\b/i
 const COUNT_NAME = /(?<![gt]|uk)rain|precip|snow|(?<!ac|dis)count(?!r)|volume|wind(?!ow)|solar/
 const SCORE_NAME = /score|goals|points|\b(?:home|away)\b/
 
@@ -67,7 +68,10 @@ export function proposeRange(
   // A series that rests at 0, as solar power does, has its floor there. A price that swings within a day is one for power, and has none.
   const isPrice = /price|preis|prix|precio|lb?mp/.test(name)
   if (!isPrice && series.filter(({ amount }) => amount === '0').length > 1) return { min: '0', max: upTo('0') }
-  if (low.coefficient === 0n || swings(series, isPrice ? 1.5 : 3)) return { min: `-${roundToTwoDigits(size, 1n)}`, max: upTo('0') }
+  // A coin can swing as much, so only a label tells the two apart.
+  const isCoin = (isPrice || /close/.test(name)) && COIN_LABEL.test(labels.replaceAll('_', ' '))
+  if (low.coefficient === 0n || (!isCoin && swings(series, isPrice ? 1.5 : 3)))
+    return { min: `-${roundToTwoDigits(size, 1n)}`, max: upTo('0') }
   // After a long trend, the margin at the far end shrinks, so that today’s value in cents is still refused.
   const min = larger(times(low, '0.2'), smaller(low, times(current, '0.02')))
   const max = smaller(readDecimal(upTo('0')), larger(size, times(current, '50')))

@@ -17,9 +17,9 @@ const describeJump = ({ name, value, reference, expected }: HeldValue): string =
   expected
     ? texts.unexpected(
         name,
-        formatNumber(value, { among: [expected.min, expected.max] }),
-        formatNumber(expected.min),
-        formatNumber(expected.max),
+        formatNumber(value, { among: [expected.min, expected.max].filter(Boolean) }),
+        expected.min ? formatNumber(expected.min) : '−∞',
+        expected.max ? formatNumber(expected.max) : '∞',
       )
     : texts.jump(name, formatNumber(value, { among: [reference] }), formatNumber(reference, { among: [value] }))
 

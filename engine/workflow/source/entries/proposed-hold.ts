@@ -38,7 +38,7 @@ export function withHold(graph: Graph, sources: string, { min, max }: NonNullabl
   if (!agreement || !AGREEMENTS.includes(agreement.brick)) return undefined
   const next = onlyAfter(agreement.id)
   if (next?.brick !== JUMP_LIMIT.brick) return insertJumpLimit(graph, agreement, 'value', { percent: '', ...range })
-  return next.config.expectedMin === undefined ? withRange(next) : graph
+  return next.config.expectedMin || next.config.expectedMax ? graph : withRange(next)
 }
 
 /** Puts a Jump limit between an output and everything that it is wired to. It goes beside that brick, or else at `position`. */

@@ -162,3 +162,14 @@ describe('a proposal', () => {
     expect(fault?.message ?? result?.notes.join()).toContain(cell)
   })
 })
+
+it.each([
+  ['LUNAUSDT', '8'],
+  ['DK1', '-80'],
+])('the range of a price for %s that halves in a day starts at %s', (symbol, min) => {
+  const rows = seriesOf(
+    [80, 70, 60, 50, 40].map((price) => ({ price })),
+    HOUR_MS,
+  )
+  expect(propose({ symbol, rows }).guards.range?.min).toBe(min)
+})
