@@ -63,13 +63,13 @@ test('few need anything, and their form says what', () => {
   expect(filterTemplates(ready, { words: 'offline' }, brickTitles)).toHaveLength(15)
 })
 
-// A write takes 101,150 gas and a day’s committee 126,750; a million gas are 3 cents.
+// A write takes 84,050 gas and a day’s committee 126,750; a million gas are 3 cents.
 test.each([
-  ['interest-rate', '$0.20 a month'], // 30 × 227,900
-  ['dex-best-route', '$3.66 a month'], // 30 × (24 × 164,210 + 126,750), with two feeds in a group
-  ['sports-result', 'up to $2.29 a month'], // 24 writes a day
-  ['eth-usd-feed', '$2.26–$131 a month'], // every 61 minutes, and every minute
-  ['http-json-feed', '$0.30 for 100 runs'],
+  ['interest-rate', '$0.18 a month'], // 30 × 210,800
+  ['dex-best-route', '$2.92 a month'], // 30 × (24 × 130,010 + 126,750), with two feeds in a group
+  ['sports-result', 'up to $1.92 a month'], // 24 writes a day
+  ['eth-usd-feed', '$1.96–$109 a month'], // every 59 minutes, and every minute
+  ['http-json-feed', '$0.25 for 100 runs'],
   ['peg-lost', 'none'],
 ])('%s costs %s', (slug, words) => {
   const cost = templates.find((template) => template.slug === slug)?.cost
