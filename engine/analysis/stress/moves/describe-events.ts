@@ -14,7 +14,7 @@ export function summarizeEvents(events: readonly EventResult[]): string {
 }
 
 /** The events that one brick blocks or delays, and that have the same remedy. */
-export interface EventGroup {
+interface EventGroup {
   title: string
   remedy: string
   rows: { event: TrueEvent; effect: string; reason: string }[]
