@@ -110,7 +110,8 @@ async function compare({ name, deployment, feeds }: Subject, replay: Replay, pla
   print(`${name}: that time ÷ the script’s`, ratio.toFixed(2), `at most ${TARGETS.outsideRatio}`)
   print(`${name}: writes`, `${ours.writes}`, `backtest ${predicted}, script ${plain.writes}`)
   print(`${name}: difference from the backtest`, `${(100 * error).toFixed(1)} %`, `within ${100 * TARGETS.writesError} %`)
-  const runs = await engine.listRuns({ deployment, limit: 100 })
+  // Later runs do not count, because the backtests block this process, which also serves the sources.
+  const runs = (await engine.listRuns({ deployment, limit: 100 })).filter(({ endedMs }) => endedMs !== null && endedMs <= toMs)
   const unsuccessful = runs.filter(({ status }) => status === 'refused' || status === 'failed')
   print(`${name}: refused or failed runs`, `${unsuccessful.length}`, unsuccessful[0]?.reason ?? '')
   if (!(ratio <= TARGETS.outsideRatio && Math.abs(error) <= TARGETS.writesError)) process.exitCode = 1
