@@ -136,8 +136,8 @@ test('a source that multiplies several markets is named once a run can be replay
     'trigger.run>fetch.run trigger.run>oracle.run fetch.body>rate.json rate.value>product.a oracle.price>product.b product.result>agree.value agree.value>feed.value',
   )
   const own = await deployGraph(team, graph, 4)
-  const findings = async () => (await itemOf('sources', own))?.findings.filter(({ key }) => key === 'single' || key === 'untried')
-  expect(await findings()).toMatchObject([{ key: 'untried' }])
+  const findings = async () => (await itemOf('sources', own))?.findings.filter(({ key }) => key === 'single')
+  expect(await findings()).toEqual([])
   await untilEnded(team.engine, await pressRun(team, own))
   const message = expect.stringMatching(/one source: localhost:\d+ can move it alone/)
   await expect.poll(findings, { timeout: 60_000 }).toMatchObject([{ key: 'single', message }])

@@ -41,7 +41,7 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
     operators: operatorFactsOf(deployment),
     sources: {
       count: sourceStepsOf(content, catalogue).length,
-      lost: deployment.health.lostSources?.length ?? 0,
+      lost: deployment.health.lostSources?.filter(({ code }) => code !== 'sources_apart').length ?? 0,
       unguarded: listUnguardedSources(content).map(({ name }) => name),
       isDemo: usesDemoData(content, catalogue) || content.permissions.chainsRead.some(isEmbeddedChain),
       trial,

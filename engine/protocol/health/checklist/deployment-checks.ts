@@ -54,9 +54,8 @@ export const checkSafe = ({ safeFindings = [] }: ChecklistFacts): Check => ({
 const UNTRIED_REMEDIES = {
   'no-run': 'The sources are tried with the responses of a successful run. Wait until this version has finished one.',
   running: 'The sources are being tried. Read the checklist again in a minute.',
-  tried:
-    'The recorded run has no usable number from there. Wait for a later run, or run the stress test in the editor and waive this item.',
-  failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor and waive this item.',
+  tried: 'The recorded run has no usable number from there. Wait for a later run, or run the stress test in the editor.',
+  failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor.',
 }
 
 export function checkSources({ sources: { count, lost, unguarded, isDemo, trial, trustsGateway } }: ChecklistFacts): Check {
@@ -74,12 +73,6 @@ export function checkSources({ sources: { count, lost, unguarded, isDemo, trial,
         `A written value depends on one source: ${deciding.join(' or ')} can move it alone, so a plausible wrong number goes unnoticed.`,
         'Upgrade outdated bricks, or compare it with sources of other providers, and deploy a new version. If it is the only source by nature, as for a vault’s rate, limit its growth with a Jump limit and waive this item.',
         deciding.length - 1,
-      ),
-    untried.length > 0 &&
-      finding(
-        'untried',
-        `It is not known whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`,
-        UNTRIED_REMEDIES[state],
       ),
     unguarded.length > 0 &&
       finding(
@@ -102,8 +95,13 @@ export function checkSources({ sources: { count, lost, unguarded, isDemo, trial,
         'Have the sender sign with a private key, and enter the public key in the trigger.',
       ),
   ]
+  // A missing trial is no finding, because scripts that read the checklist right after deploying would start to fail.
+  const verdict =
+    untried.length === 0
+      ? 'No written value depends on a single source.'
+      : `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}. ${UNTRIED_REMEDIES[state]}`
   return {
-    done: count === 0 ? 'It fetches no data.' : 'No written value depends on a single source.',
+    done: count === 0 ? 'It fetches no data.' : verdict,
     findings: findings.filter((one) => one !== false),
   }
 }

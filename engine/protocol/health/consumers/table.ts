@@ -28,6 +28,7 @@ export const CONSUMERS: Readonly<Record<(typeof CONSUMER_KINDS)[number], Consume
     rounds: 1,
     usesLatestAnswer: true,
     whenStopped: 'Pause the market too, or it lends and liquidates at that price.',
+    caveat: 'It takes every value as a price in its base currency, usually the dollar, whatever the feed’s name says.',
   },
   // MorphoChainlinkOracleV2 and ChainlinkDataFeedLib.
   morpho: {

@@ -37,6 +37,7 @@ function readName(name: string, { base, quote }: ValuePair): ValuePair {
     .replace(/[\s_]+/g, ' ')
     .replace(/^[ :-]+|[ ,-]+$/g, '')
     .replace(/^([A-Z]{3,4}) per (?!OZ)([A-Z]+)$/, '$2 / $1')
+    .replace(/^([A-Z]{3,4}) of (\w+)$/, (whole, unit, asset) => (isCurrency(unit) ? `${asset} / ${unit}` : whole))
     // A longer name, such as “Staked Ether” or “Bitcoin Cash”, is another asset.
     .replace(/(?<=^|\/ ?| in )[a-z]+(?! (?!in |to )[a-z])\b/gi, (word) => ALIASES[word.toUpperCase()] ?? word)
   const found = readNamedPair(/^[a-z]+[- ][a-z]+$/.test(text) ? text.toUpperCase() : text, base || '?', quote || '?')
@@ -51,6 +52,9 @@ function readName(name: string, { base, quote }: ValuePair): ValuePair {
   if (assetOf(left) === assetOf(right) || hasOwnUnit) return UNKNOWN
   // “USD/oz” and “NAV/share” are units, and not pairs.
   if (!isKnown(right) && !(base && isSymbol(right) && assetOf(left) !== quote)) return UNKNOWN
-  const isSpelledOut = /^[A-Z]{7,}$/.test(left) && left[0] === base[0]
-  return { base: isSymbol(left) && !isSpelledOut ? assetOf(left) : '', quote: assetOf(right) }
+  // In “main ETH”, the first word only describes the asset.
+  if (!text.includes('/') && assetOf(right) === base && !isKnown(left)) return UNKNOWN
+  const isSpelledOut = /^[A-Z]{7,}$/.test(left) && left[0] === base[0] && !isCurrency(base)
+  const isShortName = /^[A-Z][a-z]{0,3} ?\//.test(text) && isCurrency(base) && left[0] !== base[0]
+  return { base: (isSymbol(left) || isShortName) && !isSpelledOut ? assetOf(left) : '', quote: assetOf(right) }
 }

@@ -151,13 +151,17 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
       if (!wasReset) return `${its} is older than block ${used.number}, which was already used`
     }
     const ageMs = wallMs() - block.timeMs
-    const head = ageMs > MARGIN_MS ? await readHead() : undefined
+    const needsHead = ageMs > MARGIN_MS
+    // The probe has a short timeout, so a block that is about to be used gets a second attempt.
+    const retryHead = () => (isUsed ? blocks(node, 'latest', () => requestBlock(node, 'latest'), 0) : undefined)
+    const head = needsHead ? ((await readHead()) ?? (await retryHead())) : undefined
     // The delay is measured from the node’s own head, so that a node that is syncing does not lengthen it. Genesis has no real time.
     if (isUsed && block.number > 0 && !isFuture(block)) {
       const mark = advanceMark(markOf(node, tag), block, head ? head.timeMs - block.timeMs : ageMs, wallMs())
       if (mark) marks.set(settings.id, tag, mark)
     }
-    return (await judgeAge(node, tag, block, head, maxAgeMsOf(usual.ms))) ?? (head ? judgeHead(node, head) : null)
+    const withoutHead = needsHead && isUsed ? 'its latest block cannot be read' : null
+    return (await judgeAge(node, tag, block, head, maxAgeMsOf(usual.ms))) ?? (head ? judgeHead(node, head) : withoutHead)
   }
 
   async function probe(node: Node, tag: BlockTag, isUsed: boolean): Promise<Verdict | undefined> {
