@@ -62,6 +62,7 @@ const instant = (timeoutMs: number): FinalityPolicy => ({ tag: 'latest', confirm
 
 it.each([
   ['a busy chain', mainnet, 5],
+  ['a busy chain with instant finality', { ...mainnet, finality: instant(60_000) }, 5],
   ['a read-only chain with empty blocks', young, 2],
   ['a development node that mined at intervals', { ...young, automine: false, finality: instant(60_000) }, 2],
 ])('%s is stalled after its timeout, until its next block', async (_name, kind, minutes) => {

@@ -161,6 +161,14 @@ test.each([
   expect(await read()).toBe(4_500)
 })
 
+test('an old final block is used only while the node shows its head', async () => {
+  const { views, read } = openLaggingNodes('eip155:59144', { head: 20_000, lag: blocksIn(500) })
+  views[0].hidesHead = true
+  expect(await read()).toBe('node_behind')
+  views[0].hidesHead = false
+  expect(await read()).toBe(15_000)
+})
+
 // A crash cost geth three days of blocks in github.com/ethereum/go-ethereum/issues/25860.
 test('a node that is days behind is refused at first sight, and while it catches up', async () => {
   const { chain, views, mine, read } = openLaggingNodes(EVM, { head: 100_000 })

@@ -16,7 +16,7 @@ export const SUBSTRATE = substrateChainId(hashOf(0))
 export const BLOCK_MS = 6_000
 
 /** Which blocks a node names, by tag. A tag that is missing follows the chain. */
-export type NodeView = Partial<Record<BlockTag, number>> & { hasLostFinality?: boolean }
+export type NodeView = Partial<Record<BlockTag, number>> & { hasLostFinality?: boolean; hidesHead?: boolean }
 
 /** Replaces `fetch` with the nodes of a chain whose final block is `lag` blocks behind. Its time moves only in `mine` and `idle`. */
 export function openLaggingNodes(id: string, { count = 1, lag = 4, head = 5_000, isOnDemand = false } = {}) {
@@ -46,6 +46,7 @@ export function openLaggingNodes(id: string, { count = 1, lag = 4, head = 5_000,
     const view = views[rpcUrls.indexOf(url)] ?? {}
     if (view.hasLostFinality && params?.[0] === 'finalized')
       return Response.json({ error: { code: -32_000, message: 'finalized block not found' } })
+    if (view.hidesHead && params?.[0] === 'latest') return new Response(null, { status: 504 })
     return Response.json({ result: answer(view, method, params) })
   })
 
