@@ -82,8 +82,12 @@ export type ConfirmResult =
       time: string | null
       /** The role of each row, if all rows are read. A `blank` row has no value. */
       rows: { label: string; role: 'include' | 'leave-out' | 'total' | 'blank' }[]
-      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. */
-      guards: { maxAgeMs?: number | undefined; range?: { min: string; max: string } | undefined }
+      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. The reader `sources.v2` gets `proposedRange` instead of `range`. */
+      guards: {
+        maxAgeMs?: number | undefined
+        range?: { min: string; max: string } | undefined
+        proposedRange?: { min: string; max: string } | undefined
+      }
       /** What a run reads and refuses, in sentences. */
       summary: string[]
       /** What you should check, although it does not prevent confirming. */

@@ -3,7 +3,7 @@ import { Fault, type FaultData } from '../../../bricks/kit'
 import { assumptionsOf, describeReading } from '../../cli/confirm/describe-source'
 import { type FetchedResponse, fetchRequest } from '../../cli/confirm/fetch-response'
 import { graphNodeSchema } from '../../workflow/graph/graph'
-import { COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
+import { asProposed, COMBINATIONS, sourceChoicesSchema } from '../../workflow/source'
 import { withRoomFor } from '../../workflow/source/entries/size-limit'
 import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from '../source-types'
 import { READERS, reviewForReader } from './review-for-reader'
@@ -51,7 +51,7 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     value: result.value,
     time: result.time,
     rows: rows.map(({ label, role }) => ({ label, role })),
-    guards,
+    guards: options.reader === 'sources.v2' ? asProposed(guards) : guards,
     summary: [
       ...describeReading(confirmed, result, options.combine),
       ...(confirmed.when && choices.final === undefined ? [ASSUMED_FINAL] : []),
