@@ -35,7 +35,7 @@ export function lostSourceIncident(
   if (code === APART_CODE)
     return {
       ...incident,
-      code,
+      code: 'sources_apart',
       text: `${name} in the brick “${node}” differ by more than its max spread${why} Their median is still used.`,
       remedy: 'Compare the value with the markets. Correct a source that is wrong, or raise “Max spread” if the difference is normal.',
       overText: `${name} in the brick “${node}” agree again.`,
