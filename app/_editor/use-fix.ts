@@ -35,7 +35,7 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
         )
       const edit = applyFix(graph, fix, catalogue)
       if (!edit || fix.kind !== 'upgrade-node' || !loosensRange(graph, fix)) return commitFix(store, fix, edit, onApplied)
-      importOnDemand(() => import('@/engine/workflow/source/entries/proposed-range')).then(({ placeLoosenedRange }) => {
+      importOnDemand(() => import('@/engine/workflow/source')).then(({ placeLoosenedRange }) => {
         const placed = placeLoosenedRange(edit.graph, fix.node)
         if (placed) commitLoaded({ ...edit, graph: placed })
         else toast.warn(editorTexts.fixes.noHold)

@@ -79,13 +79,10 @@ export const deploymentHealthSchema = z.object({
     .array(heldValueSchema)
     .optional()
     .meta({ description: 'The values that Jump limit bricks hold. Absent if there are none.' }),
-  lostSources: z
-    .array(lostSourceViewSchema)
-    .optional()
-    .meta({
-      description:
-        'The sources that no longer count, and one entry with the code `sources_apart` for sources that are far apart. `state` stays `healthy` while the others suffice. Absent if there are none.',
-    }),
+  lostSources: z.array(lostSourceViewSchema).optional().meta({
+    description:
+      'The sources that no longer count, and one entry with the code `sources_apart` for sources that are far apart. `state` stays `healthy` while the others suffice. Absent if there are none.',
+  }),
   failingFeeds: z
     .array(failingFeedSchema)
     .optional()

@@ -1,6 +1,5 @@
 import { type Graph, type GraphNode, valueAt } from '@/engine/core'
-import { insertJumpLimit } from '@/engine/workflow/source/entries/proposed-hold'
-import { proposeRange } from '@/engine/workflow/source/propose-guards'
+import { insertJumpLimit, proposeRange } from '@/engine/workflow/source'
 import { setConfig } from '../edit/config'
 import { isRecord } from '../versions/same'
 

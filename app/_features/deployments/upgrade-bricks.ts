@@ -1,7 +1,7 @@
 import { preserveParameterBindings } from '@/app/_editor/edit/preserve-parameter-bindings'
 import { catalogue, contentOf, listOverrulingRanges, loosenRange, type OverrulingRange } from '@/engine/analysis/consequences'
 import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
-import { placeLoosenedRange } from '@/engine/workflow/source/entries/proposed-range'
+import { placeLoosenedRange } from '@/engine/workflow/source'
 import { deploymentTexts } from './texts'
 
 /**

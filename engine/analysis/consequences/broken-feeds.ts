@@ -1,6 +1,6 @@
 import { zeroAddress } from 'viem'
 import type { ChainTerms } from '../../protocol/deploy/act'
-import { writeGapsOf } from '../../protocol/schedule/write-gap'
+import { writeGapsOf } from '../../protocol/health/gaps/write-gap'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import type { Consequence, NamedFeed } from './consequence'
 import type { FeedChange } from './feed-changes'

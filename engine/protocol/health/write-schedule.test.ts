@@ -4,7 +4,7 @@ import { graphOf } from '../../analysis/rehearse/record.fixture'
 import { bundleOf, feedGraph, guardedGraph } from '../../runtime/testing/installation.fixture'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { writeGapsOf } from '../schedule/write-gap'
+import { writeGapsOf } from './gaps/write-gap'
 import { maxSkipMsOf } from './write-schedule'
 
 const catalogue = catalogueOf(bricks)

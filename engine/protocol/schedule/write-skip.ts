@@ -2,7 +2,6 @@ import { inputPorts } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { PortRef } from '../../workflow/graph/graph'
-import { stepsById } from '../evaluate/per-plan'
 
 /**
  * Returns how long each write of a scheduled workflow may be skipped, in ms, by the id of its step: a brick’s heartbeat, or 0 if every run
@@ -53,7 +52,7 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
 
 /** Returns the writes whose heartbeat is an upper limit, by the id of their step, each with the time that it is allowed to land, in ms. */
 export function landingTimesOf({ plan, settlements }: BundleContent, catalogue: Catalogue): Map<string, number> {
-  const steps = stepsById(plan.steps, catalogue)
+  const steps = new Map(plan.steps.map((step) => [step.id, step]))
   return new Map(
     settlements.flatMap(({ node }): [string, number][] => {
       const gate = steps.get(steps.get(node)?.inputs.run?.node ?? '')

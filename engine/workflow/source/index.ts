@@ -11,11 +11,12 @@ export {
   drawSource,
   READERS,
 } from './draw-sources'
-export { canProposeRange, confirmedSettings, placeProposedRange, storeSource } from './entries/proposed-range'
+export { heldRangeOf, insertJumpLimit } from './entries/proposed-hold'
+export { canProposeRange, confirmedSettings, placeLoosenedRange, placeProposedRange, storeSource } from './entries/proposed-range'
 export { MAX_RESPONSE_BYTES, withRoomFor } from './entries/size-limit'
 export { downstreamOf, findReader, type ReaderInGraph } from './find-reader'
 export { type OpenResponse, openResponse } from './open-response'
-export { asProposed, type Guards, rangeOf } from './propose-guards'
+export { asProposed, type Guards, proposeRange, rangeOf } from './propose-guards'
 export { numbersIn } from './propose-value'
 export { choicesOfReader } from './reader-choices'
 export { drawSources, givesNumber, type NamedSource, sourcesIn, withSource } from './sources-settings'

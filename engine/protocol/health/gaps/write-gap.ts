@@ -1,11 +1,11 @@
-import type { Schedule } from '../../../bricks/kit/hours/schedule'
-import type { BundleContent } from '../../workflow/bundle/bundle'
-import type { Catalogue } from '../../workflow/compile/resolve'
-import { intervalsAfter, lastDueBetween, type NextDue } from '../../workflow/compile/run-times'
-import { intermittentOutputsOf } from '../evaluate/availability'
-import { planRunTimes } from '../evaluate/next-run'
+import type { Schedule } from '../../../../bricks/kit/hours/schedule'
+import type { BundleContent } from '../../../workflow/bundle/bundle'
+import type { Catalogue } from '../../../workflow/compile/resolve'
+import { intervalsAfter, lastDueBetween, type NextDue } from '../../../workflow/compile/run-times'
+import { intermittentOutputsOf } from '../../evaluate/availability'
+import { planRunTimes } from '../../evaluate/next-run'
+import { landingTimesOf, writeSkipsOf } from '../../schedule/write-skip'
 import { longestClosureMs, runGapsOf } from './run-gaps'
-import { landingTimesOf, writeSkipsOf } from './write-skip'
 
 const DAY_MS = 86_400_000
 

@@ -1,5 +1,5 @@
-import type { Availability } from '../../../bricks/kit/definition/source'
-import { isOpenAt, nextClosing, nextOpenRun } from '../../../bricks/kit/hours/schedule'
+import type { Availability } from '../../../../bricks/kit/definition/source'
+import { isOpenAt, nextClosing, nextOpenRun } from '../../../../bricks/kit/hours/schedule'
 import {
   intervalsAfter,
   intervalsAtClockChanges,
@@ -8,8 +8,8 @@ import {
   type RunTimes,
   SAMPLE_FROM_MS,
   YEAR_MS,
-} from '../../workflow/compile/run-times'
-import { nextRunWithValue } from '../evaluate/next-run'
+} from '../../../workflow/compile/run-times'
+import { nextRunWithValue } from '../../evaluate/next-run'
 
 const HOUR_MS = 3_600_000
 /** An interval is a pause if it exceeds both this multiple of the median and an hour. Clock changes and months vary by less. */
