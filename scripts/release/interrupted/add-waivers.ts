@@ -17,6 +17,7 @@ export async function addWaivers(running: Running, rpcUrl: string): Promise<stri
     return state === 'ready'
   })
   const id = await deploy(running, sumOfMessages('Sum with waivers'), [...SMALL_COMMITTEE, '--target', `feed=${chain}`])
+  await client.setConsumer({ params: { id }, body: { consumer: { kind: 'morpho' } } })
   const open = (await client.getChecklist({ params: { id } })).items.filter(({ state }) => state === 'open')
   for (const { id: item, findings } of open)
     await client.waiveChecklistItem({ params: { id, item }, body: { reason: 'It is only a recording.', findings } })
