@@ -213,6 +213,10 @@ export const deploymentSummarySchema = z.object({
     .array(outdatedBrickSchema.pick({ node: true, title: true, customBrick: true, message: true }))
     .optional()
     .meta({ description: 'The ranges that refuse a value although independent sources agree on it. Absent if there are none.' }),
+  feedWarnings: z
+    .array(z.object({ code: z.string(), message: z.string(), remedy: z.string() }))
+    .optional()
+    .meta({ description: 'What can make a feed’s price wrong, and needs an edit of the workflow. Absent if there is nothing.' }),
   recovery: recoverabilitySchema
     .optional()
     .meta({ description: 'Whether it would survive the loss of this installation. Present if it names operators and is not closed.' }),

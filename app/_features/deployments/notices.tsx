@@ -96,6 +96,11 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
         />
       ))}
       {deployment.approvers && status !== 'closed' && <ProposalNotices deployment={deployment} />}
+      {deployment.feedWarnings?.map(({ code, message, remedy }) => (
+        <Notice key={code} icon={<TriangleAlert size={14} />} lead={texts.wrongPriceLead}>
+          {message} {remedy}
+        </Notice>
+      ))}
       {(deployment.outdatedBricks.length > 0 || deployment.overrulingRanges) && (
         <OutdatedNotice deployment={deployment} workflowId={editableWorkflowId} />
       )}

@@ -79,6 +79,7 @@ export const deploymentTexts = {
       keep: 'Keep the ranges',
       loosen: 'Loosen the selected',
     },
+    wrongPriceLead: 'Consumers can read a wrong price.',
     aheadLead: 'Undeployed changes.',
     deployChanges: 'Upgrade',
     toEditor: 'Open in the editor',

@@ -1,12 +1,12 @@
 import type { DeploymentSummary, OutdatedBrick } from '@/app/_schemas'
-import { listOverrulingRanges } from '@/engine/analysis/consequences'
+import { listOverrulingRanges, runningFeedWarnings } from '@/engine/analysis/consequences'
 import { compile, expandGraph, findBrick, type Graph, graphSchema, makeBundle, upgradeFixOf } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { findVersionGraph } from './version-graphs'
 
 type Deployed = Pick<DeploymentSummary, 'version' | 'status'> & { id: string; bundleId: string }
-type Findings = Pick<DeploymentSummary, 'outdatedBricks' | 'overrulingRanges'>
+type Findings = Pick<DeploymentSummary, 'outdatedBricks' | 'overrulingRanges' | 'feedWarnings'>
 
 const NONE: Findings = { outdatedBricks: [] }
 const MAX_CACHED = 50_000
@@ -14,7 +14,7 @@ const MAX_CACHED = 50_000
 const cache = new Map<string, Findings>()
 const keyOf = ({ id, version, bundleId }: Deployed) => `${id} ${version} ${bundleId}`
 
-/** Adds to each deployment the warnings about its old brick versions, and about ranges that overrule its sources. A closed deployment has none. */
+/** Adds to each deployment the warnings about its old brick versions, its ranges and its feeds. A closed deployment has none. */
 export async function withOutdatedBricks<Row extends Deployed>(db: Database, rows: readonly Row[]): Promise<(Row & Findings)[]> {
   if (cache.size > MAX_CACHED) cache.clear()
   const found = new Map(rows.map((row) => [row.id, row.status === 'closed' ? NONE : cache.get(keyOf(row))]))
@@ -54,9 +54,11 @@ function findOutdatedBricks(packed: Graph): Findings {
     const message = `${diagnostic.message} It is inside the custom brick “${customBrick}”: choose “Review update” in the editor if it is offered, or else upgrade it there.`
     return [{ ...outdated, customBrick, message }]
   })
-  const overrulingRanges = (compiled ? listOverrulingRanges(makeBundle(compiled).content) : []).map((range) => {
+  const content = compiled && makeBundle(compiled).content
+  const feedWarnings = content ? runningFeedWarnings(content) : []
+  const overrulingRanges = (content ? listOverrulingRanges(content) : []).map((range) => {
     const customBrick = parents.get(range.node)?.definition.name
     return customBrick === undefined ? range : { ...range, customBrick }
   })
-  return { outdatedBricks, ...(overrulingRanges.length > 0 && { overrulingRanges }) }
+  return { outdatedBricks, ...(overrulingRanges.length > 0 && { overrulingRanges }), ...(feedWarnings.length > 0 && { feedWarnings }) }
 }

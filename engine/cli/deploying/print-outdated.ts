@@ -1,8 +1,12 @@
 import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 
-/** Warns on standard error about deployments’ old brick versions, and about ranges that overrule their sources. */
-export function printOutdated(deployments: readonly Pick<Deployment, 'name' | 'outdatedBricks' | 'overrulingRanges'>[]): void {
+/** Warns on standard error about deployments’ old brick versions, ranges and feeds. */
+export function printOutdated(
+  deployments: readonly Pick<Deployment, 'name' | 'outdatedBricks' | 'overrulingRanges' | 'feedWarnings'>[],
+): void {
+  for (const { name, feedWarnings = [] } of deployments)
+    for (const { message, remedy } of feedWarnings) console.error(oneLine(`Warning for “${name}”: ${message} ${remedy}`))
   const lines = deployments.flatMap(({ name, outdatedBricks = [], overrulingRanges = [] }) => [
     ...outdatedBricks.map(
       ({ title, version, newestVersion, message }) =>
