@@ -57,7 +57,8 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
     balance: { bricks: [{ brick: 'substrate-read', config: { entry: SYSTEM_ACCOUNT, results: ['data_free'] } }] },
   },
   agree: {
-    median: { bricks: [{ brick: 'median' }], offered: isNumber },
+    // Rate limits make workers reach different markets, so in a depeg their prices differ by more than the default tolerance.
+    median: { bricks: ({ kind }) => [{ brick: 'median', config: kind === 'price' ? { maxDispersion: '10' } : {} }], offered: isNumber },
     mean: { bricks: [{ brick: 'mean-trimmed' }], offered: isNumber },
     identical: { bricks: [{ brick: 'identical' }] },
   },
