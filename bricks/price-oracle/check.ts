@@ -1,5 +1,6 @@
 import { type ConfigIssue, checkUrl, compilePath, Fault, splitPair } from '../kit'
 import { exchanges } from '../kit/exchanges'
+import { minimumOf } from '../kit/sources/compare'
 import { defaultMinSources } from '../kit/sources/limits'
 import type { PriceOracleConfig } from './config'
 import { findObsoleteSymbol, sharedUpstreams } from './known-problems'
@@ -35,9 +36,16 @@ function checkCount(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {
   ]
 }
 
-function checkSpare({ minSources }: PriceOracleConfig, legs: readonly Leg[]): ConfigIssue[] {
+function checkSpare(config: PriceOracleConfig, legs: readonly Leg[]): ConfigIssue[] {
+  const { minSources } = config
+  const needsAll = ({ sources }: Leg) =>
+    sources.length === minSources &&
+    !minimumOf(
+      sources.map((source) => ({ source })),
+      config,
+    ).countsProviders
   const value = defaultMinSources(minSources)
-  if (value === minSources || Math.min(...legs.map(({ sources }) => sources.length)) !== minSources) return []
+  if (value === minSources || !legs.some(needsAll)) return []
   const message = `All ${minSources} sources must respond and agree, so one that is down or wrong stops the price.`
   const fix = { title: `Require ${value}`, path: 'minSources', value }
   return [{ code: 'every_source_needed', severity: 'warning', path: 'minSources', message, fix }]

@@ -105,6 +105,8 @@ describe('a coin that stands for dollars', () => {
   const rates: Record<string, string> = { USDTUSD: '0.999', USDCUSD: '1.0001' }
   const reply = ({ url }: HttpRequest) => {
     const { host, searchParams } = new URL(url)
+    const last = rates[url.split('/').at(-2).toUpperCase()]
+    if (last) return { body: JSON.stringify({ last, timestamp: nowMs / 1000 }) }
     const rate = { error: [], result: { rate: { c: [rates[searchParams.get('pair') ?? ''], '1'] } } }
     return { body: JSON.stringify(prices[host] ?? rate) }
   }
@@ -120,13 +122,14 @@ describe('a coin that stands for dollars', () => {
     const { outputs } = await runBrick(priceOracle, { config, http: fakeHttp(reply).http, nowMs })
     expect(outputs.price).toMatchObject({ amount: '3550', sources: ['binance (USDT)', 'okx (USDC)'] })
   })
-  it('is converted exactly when asked, by a market the owner signs for', async () => {
+  it('is converted exactly when asked, by markets that the owner signs for', async () => {
     const converted = { ...config, convertTether: true }
     const { outputs } = await runBrick(priceOracle, { config: converted, http: fakeHttp(reply).http, nowMs })
     // 3500 × 0.999 and 3600 × 1.0001.
     expect(outputs.price).toMatchObject({ amount: '3548.43', sources: ['binance', 'okx'] })
+    const forBoth = ['api.kraken.com', 'www.bitstamp.net', 'api-pub.bitfinex.com']
     expect(priceOracle.permissions?.(priceOracle.config.parse(converted))).toEqual({
-      hosts: ['api.binance.com', 'api.kraken.com', 'api.kraken.com', 'www.okx.com'],
+      hosts: ['api.binance.com', 'www.okx.com', 'api.exchange.coinbase.com', 'api.crypto.com', ...forBoth, ...forBoth].sort(),
     })
   })
   it('without a rate does not count', async () => {
@@ -134,7 +137,7 @@ describe('a coin that stands for dollars', () => {
       request.url.includes('kraken') ? { body: '{"error":["EService:Unavailable"]}' } : reply(request),
     )
     await expect(runBrick(priceOracle, { config: { ...config, convertTether: true }, http, nowMs })).rejects.toThrow(
-      /Kraken’s USDT\/USD: EService:Unavailable/,
+      /Kraken USDT\/USD: EService:Unavailable/,
     )
   })
 })
@@ -197,7 +200,7 @@ describe('outliers', () => {
 describe('settings', () => {
   it.each([
     [{ sources: ['kraken'] }, ['too_few_sources']],
-    [{ pair: 'EUR/USD', sources: ['kraken', 'bitstamp', 'gemini', 'coingecko'] }, ['pair_not_listed']],
+    [{ pair: 'EUR/USD', sources: ['kraken', 'bitstamp', 'gemini', 'coingecko'] }, ['pair_not_listed', 'every_source_needed']],
     [{ custom: [{ name: 'mine', url: 'https://u:p@a.com/' }] }, ['credentials_in_url']],
     [{ custom: [{ name: 'mine', url: 'http://a.com/' }] }, ['insecure_url']],
     [{ custom: [{ name: 'mine', url: 'https://a.com/', path: '$[' }] }, ['bad_path']],
@@ -205,11 +208,11 @@ describe('settings', () => {
     [{ custom: [...custom(['a']), ...custom(['a'])] }, ['duplicate_source']],
     [{ sources: ['gemini', 'gate', 'kraken'], custom: custom(['gate']), convertTether: true }, ['duplicate_source']],
     [{ sources: ['binance', 'binanceus', 'kraken'], convertTether: true }, ['shared_upstream']],
-    [{ sources: ['coingecko', 'kraken', 'gemini'] }, ['shared_upstream']],
+    [{ sources: ['coingecko', 'kraken', 'gemini'] }, ['every_source_needed', 'shared_upstream']],
     [{ custom: [{ name: 'mine', url: 'https://api.kraken.com/x' }] }, ['shared_upstream']],
     [{ custom: [{ name: 'mine', url: 'https://api.coinbase.com/v2/prices/ETH-USD/spot' }] }, ['shared_upstream']],
     [{ custom: [{ name: 'mine', url: 'https://notkraken.com/x' }] }, []],
-    [{ sources: ['kraken', 'coingecko', 'gemini', 'bitstamp'], measure: 'vwap' }, ['measure_missing']],
+    [{ sources: ['kraken', 'coingecko', 'gemini', 'bitstamp'], measure: 'vwap' }, ['every_source_needed', 'measure_missing']],
     [{ pair: 'MATIC/USD' }, ['dead_symbol']],
     [{ pair: 'LUNA/USD' }, ['dead_symbol']],
     [{ pair: 'ETH/EUR', via: 'EUR' }, ['way_of_itself']],
