@@ -17,7 +17,7 @@ export const minSourcesOf = ({ minSources, sources }: SourcesConfig): number => 
  */
 export function aggregate(given: readonly Answer[], { config, explain, note }: ExecuteContext<SourcesConfig, 'http'>): string | null {
   const answers = applyProposedRanges(given, config)
-  const minSources = minSourcesOf(config)
+  const minimum = minimumOf(answers, { ...config, minSources: minSourcesOf(config) })
   const excluded: { title: string; fault: Fault }[] = []
   const exclude = ({ title }: Quote['source'], fault: Fault) => {
     note(title, fault.code)
@@ -30,8 +30,7 @@ export function aggregate(given: readonly Answer[], { config, explain, note }: E
     else note(answer.source.title, answer.state === 'ok' ? answer.amount : answer.state)
   }
   const open = answers.filter(({ state }) => state === 'ok' || state === 'failed')
-  if (open.length < minSources) return null
-  const minimum = minimumOf(open, { ...config, minSources })
+  if (minimum.count(open) < minimum.needed) return null
 
   const quotes = answers.filter((answer) => answer.state === 'ok')
   const { median, majority, outliers, dissenters, ranked, apart } = compare(quotes, config, minimum)

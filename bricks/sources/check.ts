@@ -4,7 +4,6 @@ import { findContradiction } from '../kit/confirmed/describe'
 import { checkCount, checkSettings } from '../kit/fetch/check'
 import { defaultMinSources } from '../kit/sources/limits'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
-import { minSourcesOf } from './aggregate'
 import { checkHours, checkOverlap } from './hours'
 import { fetchSettingsOf } from './read-source'
 
@@ -20,7 +19,7 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
       }),
     ),
   )
-  return [...issues, ...checkMinimum(config), ...checkOverlap(sources, minSourcesOf(config))]
+  return [...issues, ...checkMinimum(config), ...checkOverlap(config)]
 }
 
 /** Suggests another name for each source’s secret, so that storing one key does not collide with another. */

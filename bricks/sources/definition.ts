@@ -46,7 +46,7 @@ export const defineSources = (version: 1 | 2) =>
     },
     limits: ({ sources }) => inParallel(sources.map((source) => fetchLimits(fetchSettingsOf(source)))),
     source: {
-      availability: (config) => availabilityOf(config.sources, minSourcesOf(config)),
+      availability: availabilityOf,
       refuseAmount,
       redundancy: (config) => ({ minSources: minSourcesOf(config) }),
       endpoints: ({ sources }) =>
@@ -96,7 +96,7 @@ export const defineSources = (version: 1 | 2) =>
       },
     },
     async execute(context) {
-      const availability = availabilityOf(context.config.sources, minSourcesOf(context.config))
+      const availability = availabilityOf(context.config)
       const answers = await Promise.all(context.config.sources.map((source) => readSource(source, context)))
       const remarks = answers.flatMap(({ source, remarks }) => remarks.map((remark) => ({ ...source, ...splitReason(remark) })))
       for (const { title, note } of remarks) if (note) context.explain(`${title}: ${note}`)

@@ -3,21 +3,30 @@ import type { Availability } from '../kit/definition/source'
 import { warnOfUndatedHolidays } from '../kit/hours/describe'
 import { tryOpeningHours } from '../kit/hours/parse'
 import { ALWAYS_OPEN, hoursIn, nextOpening } from '../kit/hours/schedule'
-import type { ListedSource } from '../kit/sources/schema'
+import { minimumOf } from '../kit/sources/compare'
+import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
+import { minSourcesOf } from './aggregate'
+import { voterOf } from './read-source'
 
 /** How long health lets a source without a max age wait for its first value after an opening. */
 const DEFAULT_WARM_UP_MS = 3_600_000
 /** The compiler has no clock, so it tries the weekly hours in this year. */
 const SAMPLE_YEAR = 2027
 
-/** Returns when `min` of the sources have a value, or undefined if they always should. Invalid hours are a failure, so they close nothing. */
-export function availabilityOf(sources: readonly ListedSource[], min: number): Availability | undefined {
+/** Returns when enough of the sources have a value, or undefined if they always should. Invalid hours are a failure, so they close nothing. */
+export function availabilityOf(config: SourcesConfig): Availability | undefined {
+  const { sources } = config
   const timed = sources.filter(({ guards }) => guards.openingHours)
   const hasCondition = sources.some(({ confirmed }) => confirmed.when !== undefined)
   if (timed.length === 0 && !hasCondition) return undefined
   const all = sources.map(({ guards }) => (guards.openingHours ? tryOpeningHours(guards.openingHours) : ALWAYS_OPEN))
+  const valid = all.map((hours) => (hours instanceof Fault ? ALWAYS_OPEN : hours))
+  const voters = sources.map(voterOf)
+  const providers = voters.map(({ source }) => source.provider)
+  const byProvider = [...new Set(providers)].map((provider) => ({ min: 1, of: valid.filter((_, at) => providers[at] === provider) }))
+  const { needed, countsProviders } = minimumOf(voters, { ...config, minSources: minSourcesOf(config) })
   return {
-    schedule: { min, of: all.map((hours) => (hours instanceof Fault ? ALWAYS_OPEN : hours)) },
+    schedule: { min: needed, of: countsProviders ? byProvider : valid },
     warmUpMs: Math.max(0, ...timed.map(({ guards }) => guards.maxAgeMs ?? DEFAULT_WARM_UP_MS)),
     hasCondition,
   }
@@ -37,10 +46,11 @@ export function checkHours({ guards, confirmed }: ListedSource): ConfigIssue[] {
   return [...issues, { code: 'hours_without_time', severity: 'warning', path, message }]
 }
 
-/** Warns if the hours never let `min` sources be open together. */
-export function checkOverlap(sources: readonly ListedSource[], min: number): ConfigIssue[] {
-  const schedule = availabilityOf(sources, min)?.schedule
-  if (!schedule || min > sources.length) return []
+/** Warns if the hours never let enough sources be open together. */
+export function checkOverlap(config: SourcesConfig): ConfigIssue[] {
+  const min = minSourcesOf(config)
+  const schedule = availabilityOf(config)?.schedule
+  if (!schedule || min > config.sources.length) return []
   const openDates = hoursIn(schedule).flatMap(({ holidays }) => [...holidays].filter(([date, day]) => date.length > 4 && day.length > 0))
   const lastYear = Math.max(0, ...openDates.map(([date]) => Number(date.slice(0, 4)))) || SAMPLE_YEAR
   if (nextOpening(schedule, Date.UTC(lastYear, 0, 0)) !== undefined) return []

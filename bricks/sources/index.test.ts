@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Fault } from '../kit'
+import { isOpenAt } from '../kit/hours/schedule'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { underTzdata } from '../kit/standards/time-zones'
 import brick from '.'
@@ -149,4 +150,15 @@ describe('a range', () => {
     expect(v1.replaced.differs(v1.config.parse(guarded({ range }, 'one.example')))).toContain('nothing to release')
     expect(v1.replaced.differs(v1.config.parse(guarded({}, 'one.example')))).toBeUndefined()
   })
+})
+
+it.each([
+  [[0, 1], '12'],
+  [[2, 3], undefined],
+])('counts the open providers while the sources %j are closed', async (closed, value) => {
+  const sources = ['one.example', 'one.example', 'example', 'example'].map((host, at) =>
+    source(at, { request: { url: `https://s${at}.${host}/` }, guards: closed.includes(at) ? { openingHours: 'UTC;C,C,C,C,C,C,O;' } : {} }),
+  )
+  expect((await read([40, 40, 12, 12], { sources })).outputs).toEqual({ value })
+  expect(isOpenAt(brick.source.availability(brick.config.parse({ sources })).schedule, NOW_MS)).toBe(value !== undefined)
 })

@@ -38,11 +38,11 @@ export const countProviders = (votes: readonly Pick<Vote, 'source'>[]): number =
 export interface Minimum {
   needed: number
   countsProviders: boolean
-  count(votes: readonly Vote[]): number
+  count(votes: readonly Pick<Vote, 'source'>[]): number
 }
 
 /**
- * Applies “Min sources” to the sources that were requested. If some but not all share a provider, providers are counted, so that one of them
+ * Applies “Min sources” to a list of sources. If some but not all share a provider, providers are counted, so that one of them
  * can neither reach the minimum alone nor be needed for it. Versions without a spread limit always count sources.
  */
 export function minimumOf(

@@ -1,3 +1,4 @@
+import { minimumOf } from '../../../../bricks/kit/sources/compare'
 import { providerOf } from '../../../../bricks/kit/sources/provider'
 import type { BundleContent, BundleStep } from '../../../workflow/bundle/bundle'
 import { passedInputs } from '../../../workflow/compile/passed-inputs'
@@ -73,6 +74,8 @@ function floorOf(step: BundleStep): Pick<Floor, 'min' | 'max' | 'substitute'> | 
   const entries = entriesOf(sources)
   if (entries.length === 0) return undefined
   const canOutrank = comparesProviders(step)
+  const voters = entries.map(({ name, request }) => ({ source: { title: name, provider: providerOf(request.url) } }))
+  const { needed, count } = minimumOf(voters, { minSources: minSourcesOf(step), spreadLimit: step.config.spreadLimit?.toString() })
   /** Returns the limit beyond which too few sources are left. */
   function limitOf(side: 'min' | 'max'): string {
     const strictness = (limit: string) => (limit === '' ? -Number.MAX_VALUE : Number(limit) * (side === 'min' ? 1 : -1))
@@ -80,7 +83,8 @@ function floorOf(step: BundleStep): Pick<Floor, 'min' | 'max' | 'substitute'> | 
     const limits = entries.map(
       ({ guards }) => loosestFirst([guards.range?.[side] ?? '', (!canOutrank && guards.proposedRange?.[side]) || ''])[1] ?? '',
     )
-    return loosestFirst(limits)[minSourcesOf(step) - 1] ?? ''
+    const accepting = (limit: string) => voters.filter((_, at) => strictness(limits[at] ?? '') <= strictness(limit))
+    return loosestFirst([...limits]).find((limit) => count(accepting(limit)) >= needed) ?? ''
   }
   return { min: limitOf('min'), max: limitOf('max') }
 }

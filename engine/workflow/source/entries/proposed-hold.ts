@@ -22,7 +22,7 @@ export function heldRangeOf(graph: Graph, sources: string): Guards['range'] {
 }
 
 /**
- * Has the agreed value of a Sources brick held outside a range, unless the user has typed a range for that. Returns undefined if the value
+ * Has the agreed value of a Sources brick held outside a range, except for the ends that the user has typed. Returns undefined if the value
  * does not go straight into an agreement, because the range might not fit what is computed from it.
  */
 export function withHold(graph: Graph, sources: string, { min, max }: NonNullable<Guards['range']>): Graph | undefined {
@@ -38,7 +38,9 @@ export function withHold(graph: Graph, sources: string, { min, max }: NonNullabl
   if (!agreement || !AGREEMENTS.includes(agreement.brick)) return undefined
   const next = onlyAfter(agreement.id)
   if (next?.brick !== JUMP_LIMIT.brick) return insertJumpLimit(graph, agreement, 'value', { percent: '', ...range })
-  return next.config.expectedMin || next.config.expectedMax ? graph : withRange(next)
+  const { expectedMin, expectedMax } = next.config
+  if (!expectedMin && !expectedMax) return withRange(next)
+  return withNode(graph, { ...next, config: { ...next.config, expectedMin: expectedMin || min, expectedMax: expectedMax || max } })
 }
 
 /** Puts a Jump limit between an output and everything that it is wired to. It goes beside that brick, or else at `position`. */
