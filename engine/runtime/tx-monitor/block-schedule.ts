@@ -59,7 +59,7 @@ export async function stallTimeoutMs(
   if (first && blockMsSince(first) > 0 && 2 * sample.filter(({ isEmpty }) => isEmpty).length >= SAMPLE_BLOCKS)
     return Math.max(STALL_AFTER.minMs.withEmptyBlocks, STALL_AFTER.blocks * blockMsSince(first))
 
-  if (head.number <= Math.max(...STEADY.blocks)) return never
+  if (isInstant || head.number <= Math.max(...STEADY.blocks)) return never
   for (const back of STEADY.blocks) {
     const block = await readBlock(ask, head.number - back)
     if (block)

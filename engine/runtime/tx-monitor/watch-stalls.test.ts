@@ -62,7 +62,6 @@ const instant = (timeoutMs: number): FinalityPolicy => ({ tag: 'latest', confirm
 
 it.each([
   ['a busy chain', mainnet, 5],
-  ['a busy chain with instant finality', { ...mainnet, finality: instant(60_000) }, 5],
   ['a read-only chain with empty blocks', young, 2],
   ['a development node that mined at intervals', { ...young, automine: false, finality: instant(60_000) }, 2],
 ])('%s is stalled after its timeout, until its next block', async (_name, kind, minutes) => {
@@ -78,6 +77,7 @@ it.each([
   ['a development node after blocks were mined on request', { ...young, automine: true }],
   ['a development node that forks a busy chain', { ...mainnet, automine: true }],
   ['a chain that was set up as mining on demand', { ...young, finality: instant(3_000) }],
+  ['a busy chain that its admin declared to mine on demand', { ...mainnet, finality: instant(60_000) }],
   ['a quiet rollup', { ...mainnet, blockS: 90 }],
   ['a chain without blocks', { ...young, height: 0 }],
 ])('%s may be idle for hours', async (_name, kind) => {
