@@ -16,9 +16,9 @@ const api = flow.add(
   bricks.httpFetch.v4({ url: PRICE_URL, auth: 'bearer', authValue: '{secret:${SECRET}}' }, { run: trigger.run }),
 )
 const price = flow.add('price', bricks.jsonSelect.v4({ path: '$.price', as: 'decimal', unit: 'USD' }, { json: api.body }))
-const limits = flow.add('limits', bricks.bound.v1({ min: '100', max: '90000' }, { value: price.value }))
-const agree = flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: limits.value }))
-flow.add('feed', bricks.feedWrite.v1({ decimals: 8, description: 'ETH/USD' }, { value: agree.value }))
+const agree = flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: price.value }))
+const limits = flow.add('limits', bricks.jumpLimit.v2({ percent: '', expectedMin: '100', expectedMax: '90000' }, { value: agree.value }))
+flow.add('feed', bricks.feedWrite.v1({ decimals: 8, description: 'ETH/USD' }, { value: limits.value }))
 
 flow.setTargets('feed', [{ chain: '${LOCAL_CHAIN}', contract: 'feed' }])
 

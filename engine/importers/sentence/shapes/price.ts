@@ -93,7 +93,7 @@ export function price(drafting: Drafting): Subject {
         { pair, sources, minSources, ...(convertTether && { convertTether }), ...(inverse && { inverse }), ...(demo && { demo }) },
         { run },
       )
-      return sketch.add('median', {}, { value: oracle.port('price') }).port('value')
+      return sketch.add('median', { maxDispersion: '10' }, { value: oracle.port('price') }).port('value')
     },
   }
 }
