@@ -3,7 +3,8 @@ import { ALIASES, assetOf, isCurrency } from './symbols'
 import { UNKNOWN, type ValuePair } from './trace-pairs'
 
 /** Words that look like symbols, or stand between the two sides of a pair. */
-const NOISE = /(?<![a-z\d])(?:[TV]WAP|[ES]MA|EWMA|NAV|TVL|spot|mid|median|index|price|feed|oracle|test|demo|v\d+)(?![a-z\d])/gi
+const NOISE =
+  /(?<![a-z\d])(?:[TV]WAP|[ES]MA|EWMA|NAV|TVL|spot|last|bid|ask|avg|mid|median|index|price|feed|oracle|test|demo|v\d+)(?![a-z\d])/gi
 const DOLLARS = /(?<=(?:\/|\bin |[,(])\s*)(?:(?:U\.?S\.? )?dollars?\b|(?:US)?\$(?!\w))/gi
 /** The currency at the end of a name such as “Reserves, BTC” or “Price in USD”. */
 const LAST_UNIT = /(?:\bin |[,(/]\s*)(\w+)\)?$/
@@ -53,8 +54,8 @@ function readName(name: string, { base, quote }: ValuePair): ValuePair {
   // “USD/oz” and “NAV/share” are units, and not pairs.
   if (!isKnown(right) && !(base && isSymbol(right) && assetOf(left) !== quote)) return UNKNOWN
   // In “main ETH”, the first word only describes the asset.
-  if (!text.includes('/') && assetOf(right) === base && !isKnown(left)) return UNKNOWN
+  if (/^(?:\w+ \w+|[a-z]+-[a-z]+)$/.test(text) && assetOf(right) === base && !isKnown(left)) return UNKNOWN
   const isSpelledOut = /^[A-Z]{7,}$/.test(left) && left[0] === base[0] && !isCurrency(base)
-  const isShortName = /^[A-Z][a-z]{0,3} ?\//.test(text) && isCurrency(base) && left[0] !== base[0]
+  const isShortName = /^[A-Z][a-z]{0,3} ?\//.test(text) && /^(?:BTC|ETH|BNB|SOL|DOT|AVAX)$/.test(base) && left[0] !== base[0]
   return { base: (isSymbol(left) || isShortName) && !isSpelledOut ? assetOf(left) : '', quote: assetOf(right) }
 }
