@@ -35,7 +35,7 @@ function messagesOf(brick: Brick, settings: object): string {
 /** Completes the settings around a token URL, which is only checked if OAuth2 is chosen. */
 function withOauth(settings: object) {
   const request = { url: 'https://api.example.com', auth: 'oauth2', tokenUrl: 'wss://stream.example.com' }
-  return 'sources' in settings ? { sources: [{ ...source, request }] } : request
+  return 'sources' in settings ? { sources: [{ ...source, request, guards: {} }] } : request
 }
 
 it.each([

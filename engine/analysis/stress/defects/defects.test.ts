@@ -13,7 +13,7 @@ function corrupt(corruption, pattern, ...bodies) {
     return { key: String(index), body, layout, fields: [{ all, picked: all.slice(-1) }], lists: layout.lists, times }
   })
   const requests = replies.map(({ key, body }) => ({ key, result: { status: 200, body } }))
-  const cases = casesOf({ source: { isPaged: bodies.length > 1, requests }, replies, readers: [] })
+  const cases = casesOf({ source: { isPaged: bodies.length > 1, requests }, replies, readers: [], levels: [] })
   return cases.filter((each) => each.corruption === corruption).map((each) => [...each.bodies().values()].join(' '))
 }
 

@@ -1,5 +1,5 @@
-import { oneLine } from '../terminal/safe-console'
-import type { Deployment } from './find-deployment'
+import type { Deployment } from '../deploying/find-deployment'
+import { oneLine } from './safe-console'
 
 /** Warns on standard error about deployments’ old brick versions, ranges and feeds. */
 export function printOutdated(
