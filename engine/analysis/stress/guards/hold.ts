@@ -12,7 +12,9 @@ export function holdCandidates(target: Target, context: GuardContext): Candidate
   const feeds = compiled.settlements.filter(({ node, feed }) => feed && !events.some((tried) => tried.node === node && tried.providers > 1))
   return wiresAfter(target, context).flatMap(({ from, to }) => {
     const amount = amountOf(clean.agreed[from.node]?.[from.port])
-    if (!isDecimal(amount) || amount === '0' || !feeds.some(({ node }) => downstreamOf(compiled, [to.node]).has(node))) return []
+    // A disabled brick is not in the plan, so its wire counts from the brick before it.
+    const reached = downstreamOf(compiled, [compiled.plan.steps.some(({ id }) => id === to.node) ? to.node : from.node])
+    if (!isDecimal(amount) || amount === '0' || !feeds.some(({ node }) => reached.has(node))) return []
     const { min, max } = rangeAround(amount, '10')
     const config = { percent: '', expectedMin: min, expectedMax: max, proposed: true }
     const title = `Add a Jump limit that holds values outside ${min} to ${max} after ${from.node}`
