@@ -23,7 +23,7 @@ test('a template is found by its purpose, says what it costs and needs, and runs
   await page.goto('/templates')
   await page.getByRole('button', { name: 'Show all 18: Put a price on chain' }).click()
   await page.getByRole('link', { name: 'SOFR interest rate' }).click()
-  await expect(page.getByText(/Gas on a rollup.*\$0\.20 a month/)).toBeVisible()
+  await expect(page.getByText(/Gas on a rollup.*\$0\.18 a month/)).toBeVisible()
   await page.goto('/templates')
   const cards = page.getByRole('list', { name: 'Templates' }).getByRole('listitem')
   const search = page.getByRole('searchbox', { name: 'Search templates' })

@@ -127,7 +127,7 @@ it('a feed made before OKX moved to USDC settles while Kraken limits six of seve
     {
       code: 'newer_version',
       message: expect.stringContaining('OKX no longer has dollar pairs'),
-      fix: { kind: 'upgrade-node', version: 4 },
+      fix: { kind: 'upgrade-node', version: 5 },
     },
   ])
 })

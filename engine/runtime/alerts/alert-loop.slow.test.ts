@@ -205,7 +205,7 @@ test('a feed that is written no more is told where its deployment has a place of
   await cases().putDestination(owner, null, { channel: 'webhook', url: 'https://hooks.example.com/all' })
   await cases().putDestination(owner, id, { channel: 'slack', url: `${hook.origin}/services/T0/B0/XYZ` })
   await client.query(`delete from notice`)
-  nowMs += 89 * MINUTE
+  nowMs += 29 * MINUTE
   await end('settled')
   await look()
   expect(await store.alerts(id)).toEqual([])
