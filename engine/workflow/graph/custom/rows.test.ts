@@ -26,10 +26,10 @@ function tableOf(rows: Json, shared: GraphNode['config'] = {}, id = 'feeds'): Gr
 const problemsOf = (graph: Graph) => compile(graph, catalogue).diagnostics.filter(({ node }) => node === 'feeds')
 
 it('Price feeds has a Jump limit only in rows with a max jump, and otherwise keeps its released bundle', () => {
-  const released: Record<string, number> = { 'price-oracle': 4, deviation: 2 }
+  const released = { 'price-oracle': { version: 4 }, median: { config: { maxDispersion: '2', optional: true } }, deviation: { version: 2 } }
   const definitions = (template.meta.definitions ?? []).map((definition) => ({
     ...definition,
-    nodes: definition.nodes.map((node) => ({ ...node, version: released[node.brick] ?? node.version })),
+    nodes: definition.nodes.map((node) => ({ ...node, ...released[node.brick] })),
   }))
   expect(bundleIdOf(withReusables(template, { definitions }))).toBe('bafkreicspt7pfr2gvxou2zhvcfukb3bopdn4omd46k57vvoio3wgn7fy5m')
   const rows = [{ pair: 'BTC/USD', maxJump: '5' }, ...pairs('ETH')]
