@@ -11,7 +11,7 @@ const STEP_MS = INTERVAL_MS / STEPS_PER_POLL
 
 export type Replay = Awaited<ReturnType<typeof openReplay>>
 
-/** Serves the true price of one pair for each fall. The prices stand still until `play`. `offsetMs` shifts the times of the polls. */
+/** Serves the true price of one pair for each fall. The prices are constant until `play`. `offsetMs` shifts the times of the polls. */
 export async function openReplay(falls: readonly Fall[], offsetMs: number) {
   const anchorMs = Date.UTC(2026, 0, 1) + offsetMs
   const markets: Point[][] = []

@@ -1,4 +1,4 @@
-// A Substrate node without a runtime, whose blocks follow from the time. The local Asset Hub cannot stand in for it: it has no state trie
+// A Substrate node without a runtime, whose blocks follow from the time. The local Asset Hub cannot replace it: it has no state trie
 // for proofs, and its state is under the GPL.
 import { bytesToHex, concat, type Hex, numberToBytes, numberToHex } from 'viem'
 import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
