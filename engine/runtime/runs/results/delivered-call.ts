@@ -1,0 +1,53 @@
+// The anchor’s status and events name a run and a slot, but no payload. Only the calldata of the delivering transaction shows what was called.
+
+import { decodeFunctionData, getAbiItem, type Hex, keccak256, toFunctionSelector } from 'viem'
+import { anchorAbi } from '../../../contracts/abi.gen'
+import type { Chain } from '../../../interfaces'
+import type { DeliveryEvent } from '../../../protocol/settle/delivery-event'
+
+const abi = [getAbiItem({ abi: anchorAbi, name: 'settle' }), getAbiItem({ abi: anchorAbi, name: 'redeliver' })] as const
+const SELECTORS = new RegExp(abi.map((item) => toFunctionSelector(item).slice(2)).join('|'), 'g')
+/** Calldata with more anchor calls than this is not decoded, because each one is read to the end of the calldata. */
+const MAX_EMBEDDED_CALLS = 256
+
+type Delivery = Omit<DeliveryEvent, 'delivered'>
+
+/**
+ * Reads the payload that the transaction `hash` has delivered. Returns null if the node lacks the transaction, or its calldata does not show it.
+ * @throws {Fault} `chain_unreachable`.
+ */
+export async function readDeliveredCall(
+  chain: Pick<Chain, 'transaction'>,
+  event: Delivery & { anchor: Hex; hash: Hex },
+): Promise<Hex | null> {
+  const transaction = await chain.transaction(event.hash)
+  if (!transaction) return null
+  const data = transaction.data.toLowerCase()
+  // A batching contract carries the anchor’s calldata inside its own. If it has two payloads for one slot, either may have been delivered.
+  const starts = transaction.to?.toLowerCase() === event.anchor ? [2] : [...data.matchAll(SELECTORS)].map(({ index }) => index)
+  if (starts.length > MAX_EMBEDDED_CALLS) return null
+  const [payload = null, ...others] = new Set(starts.flatMap((start) => payloadOf(`0x${data.slice(start)}`, event) ?? []))
+  return others.length === 0 ? payload : null
+}
+
+function payloadOf(data: Hex, expected: Delivery): Hex | undefined {
+  const call = decodeAnchorCall(data)
+  const isSame =
+    call?.deployment === expected.deployment &&
+    call.run === expected.run &&
+    call.slot === expected.slot &&
+    call.receiver.toLowerCase() === expected.receiver
+  return isSame ? call.payload : undefined
+}
+
+function decodeAnchorCall(data: Hex): (Delivery & { payload: Hex }) | undefined {
+  try {
+    const { functionName, args } = decodeFunctionData({ abi, data })
+    if (functionName === 'redeliver') return { deployment: args[0], run: args[1], slot: args[2], receiver: args[3], payload: args[6] }
+    const [report, payload] = args
+    return keccak256(payload) === report.payloadHash ? { ...report, payload } : undefined
+  } catch {
+    // A selector’s four bytes can also occur in other data.
+    return undefined
+  }
+}
