@@ -14,6 +14,7 @@ export default defineBrick({
   inputs: { value: { title: 'Item result', accepts: ['any'] } },
   outputs: ({ inputs }) => ({ value: listType(inputs) }),
   loop: { end: 'closes' },
+  data: { keepsWhole: () => true },
   summaryPhrase: () => 'collect the results in a list',
   editor: { subtitle: () => 'One result per item, as a list' },
   execute: ({ inputs }): PortValues => ({ value: inputs.value ?? [] }),

@@ -30,6 +30,7 @@ export default defineBrick({
       remedy: 'Apply the suggested fix to run on the last day of the month, or choose another day.',
     },
   },
+  data: { origins: () => ({ scheduled: 'schedule' }) },
   summaryPhrase: (config) => describeSchedule(config.expression),
   editor: {
     autoWireHints: { aside: ['scheduled'] },

@@ -18,6 +18,7 @@ export const encodeDescription = {
   },
   icon: 'binary',
   needs: [],
+  data: { keepsWhole: () => true },
   summaryPhrase: ({ format }: DescribedSettings) => `encode it as ${format}`,
   editor: {
     subtitle: ({ format }: DescribedSettings) => format,

@@ -95,6 +95,7 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
     source: { finalityLag: finalityLagOf, blockRead: clockBlockRead },
     summaryPhrase: (config) => `read ${describeRead(config)} on ${chainName(config.chain)}`,
     data: {
+      origins: () => ({ block: 'clock', time: 'clock', hash: 'clock' }),
       outputName: ({ mode, function: signature }) =>
         mode === 'call' ? `${signatureName(signature)}()` : mode === 'balance' ? 'balance' : undefined,
     },

@@ -60,7 +60,10 @@ export const feedReadDefinition = defineBrick({
   limits: (config) => chainLimits(config, (config.kind === 'pyth' ? 1 : 3) + (config.sequencer === '' ? 0 : 1)),
   source: { finalityLag: finalityLagOf, blockRead: clockBlockRead },
   summaryPhrase: (config) => `read ${nameOf(config)} from a feed on ${chainName(config.chain)}`,
-  data: { outputName: ({ gives, pair }) => (gives === 'price' ? pair : undefined) },
+  data: {
+    origins: () => ({ block: 'clock' }),
+    outputName: ({ gives, pair }) => (gives === 'price' ? pair : undefined),
+  },
   editor: {
     autoWireHints: { aside: ['updatedAt', 'confidence', 'round', 'block'] },
     subtitle: (config) => `${nameOf(config)} · ${chainName(config.chain)}`,

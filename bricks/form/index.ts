@@ -81,6 +81,7 @@ export default defineBrick({
   inputs: {},
   outputs: ({ config }) => ({ run: 'signal', time: 'time', ...config.fields }),
   check: ({ config }) => checkSamples(config),
+  data: { origins: () => ({ time: 'action' }) },
   summaryPhrase: ({ fields }) => `when the owner enters ${Object.keys(fields).join(', ')}`,
   editor: {
     autoWireHints: { aside: ['time'] },

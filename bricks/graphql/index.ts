@@ -58,6 +58,7 @@ const firstVersion = defineBrick({
     return { hosts: [hostOf(config.url)], ...(secrets.length > 0 ? { secrets } : {}) }
   },
   limits: (config) => ioLimits(config),
+  data: { origins: () => ({ data: 'whole' }) },
   summaryPhrase: (config) => `query ${hostOf(config.url)}`,
   editor: {
     subtitle: (config) => hostOf(config.url),

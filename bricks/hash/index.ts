@@ -30,6 +30,7 @@ export default defineBrick({
   config,
   inputs: ({ of }) => ({ value: { title: 'Value', accepts: ACCEPTS[of] } }),
   outputs: ({ config, inputs }) => ({ hash: config.of === 'json' ? 'bytes(32)' : asOptionalAs(inputs.value, 'bytes(32)') }),
+  data: { keepsWhole: () => true },
   summaryPhrase: ({ algorithm }) => `hash it with ${algorithm}`,
   editor: {
     subtitle: ({ algorithm }) => algorithm,

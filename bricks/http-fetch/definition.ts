@@ -41,6 +41,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     },
     permissions: fetchPermissions,
     limits: fetchLimits,
+    data: { origins: () => ({ body: 'whole', text: 'whole', status: 'constant' }) },
     summaryPhrase: (config) => `read ${hostOf(config.url)}`,
     editor: {
       autoWireHints: { aside: ['status'] },

@@ -38,6 +38,7 @@ export default defineBrick({
       },
     ]
   },
+  data: { origins: () => ({ scheduled: 'schedule' }) },
   summaryPhrase: ({ everyMs }) => `every ${formatDuration(everyMs)}`,
   editor: {
     autoWireHints: { aside: ['scheduled'] },

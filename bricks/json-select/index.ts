@@ -55,6 +55,7 @@ const jsonSelect = defineBrick({
   },
   check: ({ config }) => checkSettings(config),
   data: {
+    keepsWhole: ({ path }) => pathName(path) === '',
     // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
     itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
     outputName: ({ path }) => pathName(path),

@@ -15,6 +15,7 @@ export default defineBrick({
   config: z.object({}),
   inputs: {},
   outputs: { run: 'signal', time: 'time' },
+  data: { origins: () => ({ time: 'action' }) },
   summaryPhrase: () => 'when the owner runs it manually',
   editor: {
     autoWireHints: { aside: ['time'] },

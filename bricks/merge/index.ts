@@ -41,7 +41,10 @@ export default defineBrick({
   outputs: ({ config, inputs }): OutputTypes => ({ value: mergedType(config.give, valuesOf(inputs)) }),
   check: ({ config, inputs }): ConfigIssue[] => checkInputs(config.give, valuesOf(inputs)),
   source: { redundancy: ({ give }) => (give === 'first' ? { minSources: 1 } : {}) },
-  data: { fullListLength: ({ give, count }) => (give === 'list' ? count : undefined) },
+  data: {
+    keepsWhole: () => true,
+    fullListLength: ({ give, count }) => (give === 'list' ? count : undefined),
+  },
   codes: {
     partial_total: {
       title: 'A total may be missing a branch',

@@ -27,6 +27,7 @@ const v1 = defineBrick({
   inputs: {},
   outputs: { run: 'signal', ...BLOCK_PORTS },
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
+  data: { origins: () => ({ block: 'clock', time: 'clock', hash: 'clock' }) },
   summaryPhrase: ({ everyBlocks, chain }) => `every ${blocks(everyBlocks)} on ${chain}`,
   editor: {
     autoWireHints: { aside: Object.keys(BLOCK_PORTS) },

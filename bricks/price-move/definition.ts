@@ -44,6 +44,7 @@ export const definePriceMove = (version: 1 | 2) =>
     check: ({ config }) => checkSettings(config),
     permissions: (config) => (watchedSourceOf(config).url === '' ? {} : { hosts: [hostOf(watchedSourceOf(config).url)] }),
     limits: () => ({ requests: 1, bytes: maxBytes, timeMs: timeoutMs }),
+    data: { origins: () => ({ woken: 'clock' }) },
     summaryPhrase: ({ source, pair, percent }) => `when ${source === 'url' ? 'a price' : pair} moves by ${percent}\u00a0%`,
     editor: {
       autoWireHints: { aside: ['woken'] },

@@ -67,6 +67,7 @@ export default defineBrick({
   permissions: (config) => ({ hosts: beaconOf(config).relays.map(hostOf) }),
   limits: (config) => awaitLimits(beaconOf(config)),
   randomness: { beacon: (config) => ({ isSimulated: beaconOf(config).isSimulated, real: { path: 'beacon', value: 'quicknet' } }) },
+  data: { origins: () => ({ value: 'random', seed: 'random', round: 'clock' }) },
   summaryPhrase: (config) => `draw ${resultText(config)} from ${beaconOf(config).name}`,
   editor: {
     autoWireHints: { first: 'value', aside: ['round', 'seed'] },

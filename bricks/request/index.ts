@@ -43,6 +43,7 @@ const v1 = defineBrick({
     ...checkRequestSettings(config),
   ],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
+  data: { origins: () => ({ time: 'block' }) },
   summaryPhrase: (config) =>
     `when ${config.consumers.length === 1 ? consumersText(config) : 'a listed consumer'} on ${chainName(config.chain)} sends ${config.protocol === 'functions' ? 'a Functions' : 'an Any API'} request`,
   editor: {

@@ -58,6 +58,7 @@ export const defineStorageRead = (version: keyof typeof CONFIGS) =>
     },
     permissions: permissionsOf,
     limits: (config) => ioLimits(config),
+    data: { origins: () => ({ value: 'whole', sha256: 'whole' }) },
     summaryPhrase: (config) =>
       config.from === 'ipfs' ? `read IPFS content through ${gatewayName(config)}` : `read an object from ${hostOf(config.url)}`,
     editor: {

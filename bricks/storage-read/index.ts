@@ -44,6 +44,7 @@ const v5 = defineBrick({
     return { hosts: [...new Set(gateways.map(hostOf))], ...(secrets.length > 0 ? { secrets } : {}) }
   },
   limits: (config) => (config.from === 'object' ? ioLimits(config) : readLimits({ ...config, gateways: gatewaysOf(config) })),
+  data: { origins: () => ({ value: 'whole', sha256: 'whole' }) },
   summaryPhrase: (config) =>
     config.from === 'object'
       ? `read an object from ${hostOf(config.url)}`

@@ -26,6 +26,7 @@ export default defineBrick({
   }),
   check: ({ config }) => [...checkEntrySettings({ ...config, arguments: {} }), ...checkFilter(config)],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
+  data: { origins: () => ({ block: 'block', time: 'block', hash: 'block' }) },
   summaryPhrase: (config) =>
     `when ${chainName(config.chain)} emits ${namesOf(config) ?? 'an event'}${filterOf(config) && ` with ${filterOf(config)}`}`,
   editor: {

@@ -34,7 +34,10 @@ export default defineBrick({
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits({ ...config, finality: 'finalized', behindMs: 0, gridMs: DEFAULT_GRID_MS }, REQUESTS),
   summaryPhrase: (config) => `read ${nameOf(config)} on ${substrateChainName(config.chain)}`,
-  data: { outputName: nameOf },
+  data: {
+    origins: () => ({ block: 'clock', time: 'clock', hash: 'clock' }),
+    outputName: nameOf,
+  },
   editor: {
     autoWireHints: { first: 'data_free', aside: Object.keys(BLOCK_OUTPUTS) },
     subtitle: nameOf,

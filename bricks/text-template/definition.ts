@@ -23,6 +23,7 @@ export const defineTextTemplate = (version: 1 | 2 | 3) =>
     inputs: ({ inputs }) => Object.fromEntries(Object.entries(inputs).map(([name, type]) => [name, portOf(name, type)])),
     outputs: { value: 'text' },
     check: ({ config }) => checkTemplate(config, SERIALIZERS[version]),
+    data: { keepsWhole: () => true },
     summaryPhrase: ({ template }) => `write “${shorten(template)}”`,
     editor: {
       subtitle: ({ template }) => shorten(template),

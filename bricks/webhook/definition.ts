@@ -43,6 +43,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
       const secret = secretOf(read(config))
       return secret === undefined ? {} : { gatewayTrust: true, secrets: [secret] }
     },
+    data: { origins: () => ({ time: 'clock', payload: 'whole' }) },
     summaryPhrase: (config) => `when ${describeWebhook(read(config))} arrives`,
     editor: {
       autoWireHints: { aside: ['time'] },

@@ -94,6 +94,7 @@ function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean):
       ...last.data,
       ...(last.data?.rowChoice && { rowChoice: (config: Config) => (config.confirmed ? undefined : last.data?.rowChoice?.(config)) }),
       ...(last.data?.itemUse && { itemUse: (config: Config) => (config.confirmed ? undefined : last.data?.itemUse?.(config)) }),
+      keepsWhole: (config: Config) => !config.confirmed && last.data?.keepsWhole?.(config) === true,
       outputName: (config: Config) => (config.confirmed ? fieldName(config.confirmed.value.path) : last.data?.outputName?.(config)),
     },
     editor: {

@@ -8,6 +8,13 @@ export interface Product {
   isScaled: boolean
 }
 
+/**
+ * What a value is derived from, which decides whether it can identify a payment. A `field` of a source, message, event or form can, and so
+ * can the owner’s signed `action`. `whole` is an entire response or message, `schedule` the run’s scheduled time, and `block` something
+ * that all events of a block share.
+ */
+export type ValueOrigin = 'field' | 'action' | 'schedule' | 'constant' | 'block' | 'state' | 'random' | 'clock' | 'whole'
+
 /** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
 export interface DataTraits<Config> {
   /** A name for the brick’s `value` output, such as the field that it selects. Later bricks use it in their explanations. */
@@ -28,6 +35,12 @@ export interface DataTraits<Config> {
   listUse?(config: Config): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
   /** For bricks that take a list: what they do with its items. The results of earlier readers depend on it, so it must not change. */
   itemUse?(config: Config): ItemUse | undefined
+  /** For triggers and sources: the origin of each output that is not a `field`. */
+  origins?(config: Config): Readonly<Record<string, ValueOrigin>>
+  /** Whether the result changes with every part of the inputs, as a hash does. Other transforms are taken to select a part. */
+  keepsWhole?(config: Config): boolean
+  /** Whether the result may depend on the current time. */
+  readsClock?(config: Config): boolean
   /** The text format that the brick parses. */
   parsedFormat?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

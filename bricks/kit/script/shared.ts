@@ -1,7 +1,7 @@
 import { amountOf, type ConfigIssue, canonicalJson, Fault, type InputPort, type Json, type PortValues, type Value } from '..'
 import type { ExecuteContext } from '../definition/execute'
 import { MAX_CODE_BYTES, type ScriptConfig } from './config'
-import { usesMathRandom } from './uses-math-random'
+import { readsClock, usesMathRandom } from './uses-math-random'
 
 /** The parts of a definition that Script and Stateful script share. */
 export const scriptDefinition = {
@@ -9,6 +9,7 @@ export const scriptDefinition = {
   outputs: ({ config }: { config: ScriptConfig }) => ({ value: config.output }),
   check: ({ config }: { config: ScriptConfig }) => checkCode(config),
   randomness: { enablingSetting: ({ code }: ScriptConfig) => (usesMathRandom(code) ? 'code' : undefined) },
+  data: { readsClock: ({ code }: ScriptConfig) => readsClock(code) },
   limits: ({ gas }: ScriptConfig) => ({ timeMs: Math.ceil(gas / UNITS_PER_MS) }),
   editor: {
     subtitle: ({ code }: ScriptConfig) => firstLine(code),

@@ -71,3 +71,11 @@ function scanTemplateText(code: string, from: number): { end: number; opensSubst
   }
   return { end: code.length, opensSubstitution: false }
 }
+
+/** Whether the code asks for the current time, outside its comments and strings. `new Date(text)` does not. */
+export const readsClock = (code: string): boolean =>
+  tokenize(code).some(
+    (token, at, tokens) =>
+      token === 'Date' &&
+      (['.now', '()'].includes(tokens.slice(at + 1, at + 3).join('')) || (tokens[at - 1] === 'new' && tokens[at + 1] !== '(')),
+  )

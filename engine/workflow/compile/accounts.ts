@@ -8,7 +8,7 @@ import { constantsAt } from './typed-inputs'
 type PlanStep = Pick<Step, 'id' | 'brick' | 'version' | 'config' | 'inputs'>
 
 /** A bundle’s content, or a compiled workflow. */
-interface Content {
+export interface Content {
   plan: { steps: readonly PlanStep[] }
   types: Readonly<Record<string, string>>
 }

@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest'
+import { bricks } from '../../../bricks'
+import { catalogueOf } from './catalogue'
+import { compile } from './compile'
+import { isScheduledTimeAlone, paymentIdOf } from './payment-id'
+import { graphOf, payListGraph, SAFE, VAULT } from './safe-calls.fixture'
+
+type Node = Parameters<typeof graphOf>[0][string]
+
+const catalogue = catalogueOf(bricks)
+const publicKey = 'f5c09e7e6e2ef82a88ddadb4e0fd613069cf9a4b2e984fa508618f8de392837b'
+const webhook = (more = {}): Node => [
+  'webhook@2',
+  { auth: 'ed25519', publicKey, payload: 'fields', fields: { order: 'text' }, sample: '{"order":"a"}', ...more },
+]
+const script = (code: string, inputs = {}): Node => ['script@2', { code, inputs, output: 'text' }]
+const NODES: Record<string, Node> = {
+  cron: ['cron@1', { expression: '0 9 * * *' }],
+  manual: ['manual@1'],
+  hook: webhook(),
+  block: ['new-block@2', { chain: 'eip155:31337' }],
+  event: ['chain-event@1', { chain: 'eip155:31337', contract: VAULT, event: 'Ordered(uint256 order)' }],
+  fetch: ['http-fetch@6', { url: 'https://pay.test/due' }],
+  select: ['json-select@6', { path: '$.id', as: 'text' }],
+  all: ['json-select@6', { path: '$', as: 'json' }],
+  agree: ['identical@1'],
+  hash: ['hash@1', { of: 'json' }],
+  fixed: ['constant@1', { type: 'text', value: 'a' }],
+  count: ['counter@1'],
+  dedupe: ['dedupe@1'],
+  day: ['time@1', { mode: 'format', as: 'date' }],
+  join: ['text-template@3', { template: '{{a}}-{{b}}', inputs: { a: 'text', b: 'text' } }],
+  now: script('return String(Date.now())'),
+  dice: script('return String(Math.random())'),
+  parse: script('return new Date(inputs.a).toISOString() // not Date.now()', { a: 'text' }),
+  pay: ['safe-calls@1', { safe: SAFE, job: 'one', calls: [{ action: 'pay', to: VAULT, amount: '1', allowance: '9' }] }],
+}
+
+/** Compiles the nodes that these wires name. */
+function compileWires(wires: string, nodes = NODES) {
+  const used = Object.entries(nodes).filter(([id]) => wires.includes(`${id}.`))
+  const { compiled, diagnostics } = compile(graphOf(Object.fromEntries(used), wires.split(', ')), catalogue)
+  if (!compiled) throw new Error(JSON.stringify(diagnostics))
+  return {
+    id: paymentIdOf(compiled, catalogue, 'pay'),
+    codes: diagnostics.filter(({ code }) => code.startsWith('payment_')).map(({ code }) => code),
+  }
+}
+
+const FIELD = 'cron.run > fetch.run, fetch.body > select.json, select.value > agree.value'
+const DAY = 'cron.scheduled > day.value, day.value > join.a'
+
+it.each([
+  ['field', 'hook.order'],
+  ['field', 'event.order'],
+  ['field', `${FIELD}, agree.value`],
+  ['field', 'hook.order > dedupe.value, dedupe.value'],
+  ['field', 'hook.order > join.a, fixed.value > join.b, join.value'],
+  ['field', 'hook.order > parse.a, parse.value'],
+  ['action', 'manual.time > day.value, day.value'],
+  ['constant', 'cron.run > pay.run, fixed.value'],
+  ['block', 'event.block'],
+  ['state', 'cron.run > count.run, count.value'],
+  ['clock', 'block.block'],
+  ['clock', 'hook.time > day.value, day.value > join.a, hook.order > join.b, join.value'],
+  ['clock', 'cron.run > now.run, now.value'],
+  ['random', 'cron.run > dice.run, dice.value'],
+  ['whole', 'cron.run > fetch.run, fetch.text > agree.value, agree.value'],
+  ['whole', 'cron.run > fetch.run, fetch.body > all.json, all.value > agree.value, agree.value > hash.value, hash.hash'],
+  ['whole', 'hook.payload > hash.value, hash.hash'],
+  ['schedule', `${DAY}, fixed.value > join.b, join.value`],
+  ['schedule', `${DAY}, ${FIELD}, agree.value > join.b, join.value`],
+])('finds the origin “%s” behind %s', (origin, wires) => {
+  const { id } = compileWires(`${wires} > pay.onceId`)
+  expect(id?.main.origin).toBe(origin)
+  expect(isScheduledTimeAlone(id)).toBe(origin === 'schedule' && !wires.includes('fetch'))
+})
+
+it('takes the ids of a whole response’s rows as fields', () => {
+  const { compiled } = compile(payListGraph('https://pay.test/due'), catalogue)
+  expect(compiled && paymentIdOf(compiled, catalogue, 'pay')?.main).toEqual({ node: 'fetch', port: 'body', origin: 'field' })
+})

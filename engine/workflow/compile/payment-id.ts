@@ -1,0 +1,71 @@
+import type { SettleAccount } from '../../../bricks/kit'
+import type { ValueOrigin } from '../../../bricks/kit/definition/data'
+import type { PortRef } from '../graph/graph'
+import { accountOf, type Content } from './accounts'
+import { type Catalogue, findBrick } from './catalogue'
+import { passedInputs, type WiredBrick } from './passed-inputs'
+
+/** An output that a payment’s id is derived from. */
+export interface IdSource extends PortRef {
+  origin: ValueOrigin
+}
+
+/** Where a payment’s id comes from. */
+export interface PaymentId {
+  /** The source that decides whether the id identifies the work: the worst of `sources`, unless another makes up for it. */
+  main: IdSource
+  sources: IdSource[]
+}
+
+/** One part that changes between attempts spoils an id. A part that several payments share does no harm beside one that tells them apart. */
+const PRECEDENCE: readonly ValueOrigin[] = ['whole', 'random', 'clock', 'state', 'schedule', 'field', 'action', 'block', 'constant']
+
+/** Follows the wires back from a write’s id, by what each brick declares. Returns undefined if the write has no id. */
+export function tracePaymentId(
+  write: string,
+  { ids }: Pick<SettleAccount, 'ids'>,
+  brickAt: (node: string) => WiredBrick | undefined,
+): PaymentId | undefined {
+  const isList = ids?.field !== undefined
+  const sources: IdSource[] = []
+  const seen = new Set<string>()
+  /** `isPart` is set once a later brick has selected a part of the value. */
+  function visit(ref: PortRef | undefined, isPart: boolean): void {
+    const wired = ref && brickAt(ref.node)
+    const key = `${ref?.node}.${ref?.port}.${isPart}`
+    if (!ref || !wired?.config || seen.has(key)) return
+    seen.add(key)
+    const { brick, config, from } = wired
+    const add = (origin: ValueOrigin) => void sources.push({ ...ref, origin })
+    if (brick.kind === 'trigger' || brick.kind === 'observe') {
+      const origin = new Map(Object.entries(brick.data?.origins?.(config) ?? {})).get(ref.port)
+      add(!origin || (origin === 'whole' && isPart) ? 'field' : origin)
+    } else if (brick.stateful && (brick.state?.accumulatingOutputs?.includes(ref.port) !== false || !from[ref.port])) add('state')
+    else {
+      if (brick.randomness?.enablingSetting?.(config)) add('random')
+      if (brick.data?.readsClock?.(config)) add('clock')
+      const passed = passedInputs(wired, ref.port)
+      const inputs = passed.length > 0 ? passed : Object.entries(from).flatMap(([name, input]) => (name === 'run' ? [] : input))
+      if (inputs.length === 0) add('constant')
+      for (const input of inputs) visit(input, isPart || !(passed.length > 0 || brick.data?.keepsWhole?.(config)))
+    }
+  }
+  visit(ids && brickAt(write)?.from[ids.input], isList)
+  // The rows of a source bring their own ids. A time or a state beside them usually only selects the rows that are due.
+  const order = isList ? ['field', ...PRECEDENCE] : PRECEDENCE
+  const [main] = sources.toSorted((a, b) => order.indexOf(a.origin) - order.indexOf(b.origin))
+  return main && { main, sources }
+}
+
+/** Traces the id of a step of a bundle or a compiled workflow. Returns undefined unless it makes calls from a Safe under a wired id. */
+export function paymentIdOf(content: Content, catalogue: Catalogue, node: string): PaymentId | undefined {
+  return tracePaymentId(node, accountOf(content, catalogue, node) ?? {}, (id) => {
+    const step = content.plan.steps.find((one) => one.id === id)
+    const brick = step && findBrick(catalogue, step.brick, step.version)
+    return brick && { brick, config: step.config, from: step.inputs }
+  })
+}
+
+/** Whether an id depends on the scheduled time, and on nothing else but constants. Several times may still share it, as those of one month. */
+export const isScheduledTimeAlone = (id: PaymentId | undefined): boolean =>
+  id?.main.origin === 'schedule' && id.sources.every(({ origin }) => origin === 'schedule' || origin === 'constant')
