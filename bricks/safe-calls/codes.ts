@@ -79,6 +79,12 @@ export const codes: Record<string, CodeEntry> = {
     cause: 'The chain carries out each id once, so one of them would never be paid. Nothing is paid.',
     remedy: 'Choose an “Id field” that is unique, or correct the list.',
   },
+  item_id_respelled: {
+    title: 'An id is another spelling of a known one',
+    cause:
+      'It differs from a listed or paid id only in case, spaces, invisible characters or leading zeros, so it may be the same payment.',
+    remedy: 'Have the source keep one spelling. If it is another payment, give it a new id, or turn on “Ids are case-sensitive”.',
+  },
   recipient_invalid: {
     title: 'A recipient cannot be paid',
     cause: 'The recipient is the zero address, the Safe itself or the token’s contract. Nothing is paid.',

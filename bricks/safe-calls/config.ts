@@ -44,7 +44,7 @@ const callSchema = z.strictObject({
   gas: z.int().min(21_000).max(5_000_000).optional().meta({ title: 'Gas limit', widget: 'number', unit: 'gas' }),
 })
 
-/** Settings of the Safe calls brick. */
+/** The settings that all versions of Safe calls have. */
 export const safeCallsConfig = z.object({
   chain: evmChainSetting().default(LOCAL_CHAIN).meta({ title: 'Chain', widget: 'chain' }),
   safe: evmAddressSetting().default('').meta({
@@ -88,6 +88,28 @@ export const safeCallsConfig = z.object({
 
 /** Settings of the Safe calls brick, with defaults applied. */
 export type SafeCallsConfig = z.output<typeof safeCallsConfig>
+
+const { chain, safe, job, forEach, idField, maxItems, calls, period } = safeCallsConfig.shape
+
+/** Settings of version 2, in the order of its form. */
+export const safeCallsV2Config = z.object({
+  ...{ chain, safe, job, forEach, idField },
+  caseSensitiveIds: z.boolean().default(false).meta({
+    title: 'Ids are case-sensitive',
+    widget: 'toggle',
+    description: 'Turn this on if “aB1” and “Ab1”, or “007” and “7”, are different payments. Otherwise, the second spelling is refused.',
+  }),
+  maxItems: maxItems.meta({
+    title: 'Items per transaction',
+    widget: 'number',
+    placeholder: 'Automatic',
+    description: 'A longer list takes several transactions. If empty, it is 16 for one token transfer per item.',
+  }),
+  ...{ calls, period },
+})
+
+/** Settings of version 2, with defaults applied. */
+export type SafeCallsV2Config = z.output<typeof safeCallsV2Config>
 
 /** One entry of the setting `calls`. */
 export type CallSettings = z.output<typeof callSchema>

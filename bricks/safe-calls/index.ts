@@ -1,105 +1,47 @@
-import { defineBrick, truncate } from '../kit'
-import { trustsItsBytes } from '../kit/abi/trusted-bytes'
-import { chainName } from '../kit/chains/chain-names'
-import { isOpaque } from '../kit/codec/shape'
-import { RESULT_OUTPUTS } from '../kit/definition/write-result'
-import { EXECUTE_SIGNATURE, encodeSafePayload } from '../kit/safe/payload'
+import { defineBrick, type SettleCall, type SettleContext } from '../kit'
+import type { AccountList } from '../kit/definition/account'
+import { encodeSafePayload } from '../kit/safe/payload'
 import { summarizeItems } from '../kit/safe/summary'
 import { accountOf } from './account'
-import { checkSafeCalls } from './check'
-import { codes } from './codes'
-import { type SafeCallsConfig, safeCallsConfig } from './config'
-import { describeCalls } from './describe'
+import { type SafeCallsV2Config, safeCallsV2Config } from './config'
+import { shared, singleReport } from './definition'
 import { maxItemsOf, reportGas } from './gas'
-import { encodeItems, listedKeys } from './items'
-import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
+import { encodeItems } from './items'
+import { type RowContext, readRows } from './rows'
+import v1 from './v1'
 
-const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
-
+/** Version 2 pays the rows of a list independently. Jobs and ids have the same hashes as in version 1. */
 export default defineBrick({
-  id: 'safe-calls',
-  version: 1,
-  kind: 'settle',
-  title: 'Safe calls',
-  summary: 'Pays and calls contracts from your Safe, in order and all or nothing. Experimental.',
-  keywords: [
-    'pay',
-    'payment',
-    'payout',
-    'payroll',
-    'airdrop',
-    'batch',
-    'atomic',
-    'approve',
-    'deposit',
-    'payable',
-    'coins',
-    'gnosis',
-    'top up',
-  ],
-  icon: 'vault',
-  needs: [],
-  config: safeCallsConfig,
-  settingConditions: { idField: { forEach: ['true'] }, maxItems: { forEach: ['true'] } },
-  inputs: inputsOf,
-  outputs: {},
-  check: ({ constants = {}, ...context }) => checkSafeCalls({ ...context, constants }),
-  summaryPhrase: (config) => `${namesOf(config).join(', then ')} from your Safe${config.forEach ? ', once for each item of the list' : ''}`,
-  editor: {
-    subtitle: (config) => truncate(namesOf(config).join(', '), 60),
-    rows: (config) => [
-      { label: 'Chain', value: chainName(config.chain) },
-      { label: 'Job', value: config.job.trim() || 'not set' },
-      config.forEach
-        ? { label: 'Once per', value: config.idField.trim() || 'not set' }
-        : { label: 'Calls', value: `${config.calls.length}` },
-    ],
-    autoWireHints: { first: 'summary' },
-    searchPresets: [{ terms: ['pay each', 'pay a list', 'payouts', 'payroll', 'airdrop'], settings: { forEach: true } }],
-  },
-  codes,
+  ...shared,
+  version: 2,
+  earlier: [v1],
+  summary: 'Pays each item of a list once, or makes ordered calls, from your Safe. Experimental.',
+  config: safeCallsV2Config,
+  settingConditions: { ...shared.settingConditions, caseSensitiveIds: { forEach: ['true'] } },
   settle: {
-    interface: () => EXECUTE_SIGNATURE,
-    signature: () => EXECUTE_SIGNATURE,
-    account: accountOf,
-    items: (context) => encodeItems(context).map(({ calls: _, ...item }) => item),
-    listedKeys,
-    describe: describeCalls,
-    decimals: (config) =>
-      Object.fromEntries(
-        wiredArguments(config).flatMap(({ port, argument: { name, decimalsOf } }) =>
-          Object.entries(decimalsOf).flatMap(([path, decimals]) => (path === name ? [[port, decimals]] : [])),
-        ),
-      ),
-    unverifiedInputs(config) {
-      const wired = wiredArguments(config)
-      return [...new Set(wired.map(({ port }) => port))].filter((port) =>
-        wired.every(
-          ({ port: other, argument, call: { abi } }) => other !== port || (isOpaque(argument.shape) && !(abi && trustsItsBytes(abi))),
-        ),
-      )
-    },
-    resultOutputs: { ...RESULT_OUTPUTS, paid: 'list<text>', skipped: 'list<text>', summary: 'text' },
+    ...singleReport,
+    items: (context) => payableItems(context).map(({ id, key }) => ({ ...(id !== undefined && { id }), key })),
     assumeDelivered: (context) =>
       summarizeItems(
-        encodeItems(context).flatMap(({ id }) => id ?? []),
+        payableItems(context).flatMap(({ id }) => id ?? []),
         [],
       ),
-    deliveryGas: (config) => reportGas(config, maxItemsOf(config)),
-    call(context) {
-      const { config, inputTypes, constants = {}, run } = context
-      const items = encodeItems(context)
-      const { safe, job, rules } = accountOf({ config, inputs: inputTypes, constants })
-      const call = { data: encodeSafePayload({ safe, job, run, rules, items }), deliveryGas: reportGas(config, items.length) }
-      if (items.length > 0) return call
-      return { ...call, nothingDue: config.forEach ? 'The list has nothing to pay.' : 'The amount is 0, so there is nothing to pay.' }
-    },
+    call: (context) => (context.config.forEach ? payList(context) : singleReport.call(context)),
   },
 })
 
-function namesOf(config: SafeCallsConfig): string[] {
-  const readable = readableCalls(config)
-  return config.calls.map(({ action }, at) =>
-    action === 'function' ? `call ${readable.find(({ index }) => index === at)?.name ?? 'a function'}` : ACTION_NAMES[action],
-  )
+const payableItems = (context: RowContext) =>
+  context.config.forEach ? readRows(context).filter(({ refusal }) => !refusal) : encodeItems(context)
+
+function payList(context: SettleContext<SafeCallsV2Config>): SettleCall {
+  const { config, inputTypes, constants = {}, run } = context
+  const { safe, job, rules } = accountOf({ config, inputs: inputTypes, constants })
+  const list: AccountList = {
+    rows: readRows(context),
+    rowsPerReport: maxItemsOf(config),
+    isCaseSensitive: config.caseSensitiveIds,
+    encode: (items) => ({ data: encodeSafePayload({ safe, job, run, rules, items }), deliveryGas: reportGas(config, items.length) }),
+  }
+  const first = list.rows.filter(({ refusal }) => !refusal).slice(0, list.rowsPerReport)
+  return { ...list.encode(first), list, ...(first.length === 0 && { nothingDue: 'The list has nothing to pay.' }) }
 }

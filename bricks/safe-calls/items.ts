@@ -63,9 +63,12 @@ function unlessFault<Result>(work: () => Result): Result | undefined {
   }
 }
 
-const textOf = (calls: readonly SafeCall[]): string => calls.map(({ rule, to, value, data }) => `${rule}/${to}/${value}/${data}`).join()
+/** Returns a text that is equal for equal calls. */
+export const textOf = (calls: readonly SafeCall[]): string =>
+  calls.map(({ rule, to, value, data }) => `${rule}/${to}/${value}/${data}`).join()
 
-function listOf({ inputs, inputTypes }: Context): Typed[] {
+/** Returns the items at the input List. @throws {Fault} `not_a_list`. */
+export function listOf({ inputs, inputTypes }: Context): Typed[] {
   const { value, type } = inputAt(inputs, inputTypes, LIST_PORT)
   const list = withoutOptional(type)
   if (Array.isArray(value)) return value.map((item) => ({ value: item, type: list?.kind === 'list' ? list.of : undefined }))
@@ -84,7 +87,8 @@ function idOf({ config, inputs, inputTypes }: Context, item: Typed | undefined):
   return Object.hasOwn(inputTypes, ID_PORT) ? canonicalId(inputAt(inputs, inputTypes, ID_PORT).value) : undefined
 }
 
-function encodeCall({ index, settings, abi, args, coins }: ListedCall, scope: Scope, { safe }: SafeCallsConfig): SafeCall[] {
+/** Encodes one call of an item, or none for a payment of zero. @throws {Fault} */
+export function encodeCall({ index, settings, abi, args, coins }: ListedCall, scope: Scope, { safe }: SafeCallsConfig): SafeCall[] {
   const values = args.map((argument) => plainValueOf(argument, scope))
   const value = coins ? BigInt(String(plainValueOf(coins, scope))) : 0n
   const { action, contract } = settings
@@ -125,7 +129,7 @@ function refuseTooMany(config: SafeCallsConfig, items: readonly EncodedItem[]): 
 }
 
 /** Puts the item and the call before the message of a fault. */
-function naming<Result>(subject: string, work: () => Result): Result {
+export function naming<Result>(subject: string, work: () => Result): Result {
   try {
     return work()
   } catch (cause) {

@@ -65,6 +65,41 @@ export interface AccountContext<Config> {
   constants: Readonly<Record<string, string>>
 }
 
+/** One call of an item. `rule` is the index of its rule, and so of the call in the brick’s settings. */
+export interface SafeCall {
+  rule: bigint
+  to: Hex
+  value: bigint
+  data: Hex
+  /** The call’s share of the report’s gas. */
+  gas: number
+}
+
+/** Why a row of a list is not paid. The message names the row. */
+export interface RowRefusal {
+  code: string
+  message: string
+  remedy: string
+}
+
+/** One row of a list whose rows are paid independently. Without a valid id, it is refused and its key is zero. */
+export interface AccountRow extends AccountItem {
+  /** Its position in the list, from 0. */
+  index: number
+  /** Empty if they cannot be encoded. */
+  calls: SafeCall[]
+  refusal?: RowRefusal
+}
+
+/** A list whose rows are paid independently, in as many reports as they need. */
+export interface AccountList {
+  rows: AccountRow[]
+  rowsPerReport: number
+  isCaseSensitive: boolean
+  /** Encodes the report that pays these rows. */
+  encode(rows: readonly AccountRow[]): { data: Hex; deliveryGas: number }
+}
+
 /** One item of a report. Without an id, its key is zero, and every report repeats its calls. */
 export interface AccountItem {
   id?: string

@@ -1,7 +1,7 @@
 import type { Fault } from '../fault'
 import type { RequestProtocol } from '../requests/protocol'
 import type { PortValues } from '../types/values'
-import type { AccountContext, AccountItem, SettleAccount } from './account'
+import type { AccountContext, AccountItem, AccountList, SettleAccount } from './account'
 import type { InputTypes, OutputTypes } from './ports'
 import type { SettingChange } from './token-amount'
 
@@ -33,6 +33,8 @@ export interface SettleCall {
   failure?: Fault
   /** Set if there is nothing to write, as for an empty list. No report is made, and this says why. */
   nothingDue?: string
+  /** Set if the call pays a list row by row. The run then makes the reports of the rows that are due, and `data` is only an example. */
+  list?: AccountList
 }
 
 /** A call’s name and arguments, for display. */

@@ -1,15 +1,7 @@
 import { decodeFunctionData, encodeFunctionData, type Hex, parseAbi, toFunctionSignature } from 'viem'
-import type { CallRule } from '../definition/account'
+import type { CallRule, SafeCall } from '../definition/account'
 
-/** One call of an item. `rule` is the index of its rule, and so of the call in the brick’s settings. */
-export interface SafeCall {
-  rule: bigint
-  to: Hex
-  value: bigint
-  data: Hex
-  /** The call’s share of the report’s gas. */
-  gas: number
-}
+export type { SafeCall }
 
 /** The arguments of the Safe module’s `execute`. */
 export interface SafePayload {

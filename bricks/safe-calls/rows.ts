@@ -1,0 +1,84 @@
+import { zeroHash } from 'viem'
+import { Fault, type SettleContext, truncate } from '../kit'
+import type { AccountRow, RowRefusal } from '../kit/definition/account'
+import { readItemField } from '../kit/safe/argument-source'
+import { foldId, respelledRefusal } from '../kit/safe/spelling'
+import type { SafeCallsV2Config } from './config'
+import { canonicalId, hashName } from './item-id'
+import { encodeCall, listOf, naming, textOf } from './items'
+import { type ListedCall, readCalls } from './listed-calls'
+import { fieldOf, type Typed } from './values'
+
+/** What the rows of a list are read from. */
+export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inputs' | 'inputTypes'>
+
+/**
+ * Reads each row of the list independently, so a row that cannot be paid has a refusal and holds up no other. A row that is listed twice is
+ * kept once, and one that pays zero is left out.
+ * @throws {Fault} if the input is not a list, or if no row has an id, which points to a wrong setting.
+ */
+export function readRows(context: RowContext): AccountRow[] {
+  const calls = readCalls(context.config)
+  const rows = listOf(context).map((item, index) => readRow(context, calls, item, index))
+  const refusal = rows.every(({ id }) => id === undefined) ? rows[0]?.refusal : undefined
+  if (refusal) throw new Fault(refusal.code, refusal.message, { remedy: refusal.remedy })
+  const due = refuseRepeated(rows).filter((row) => row.refusal || row.calls.length > 0)
+  return refuseRespelled(due, context.config.caseSensitiveIds)
+}
+
+/** Any fault in here refuses this row alone. */
+function readRow({ config, inputs, inputTypes }: RowContext, calls: readonly ListedCall[], item: Typed, index: number): AccountRow {
+  const row: AccountRow = { index, key: zeroHash, calls: [] }
+  const attempt = (work: () => void) => {
+    try {
+      work()
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error
+      row.refusal ??= { code: error.code, message: error.message, remedy: error.remedy }
+    }
+  }
+  attempt(() => {
+    row.id = naming(`Item ${index + 1} of the list`, () => canonicalId(fieldOf(item, readItemField(config.idField)).value))
+    row.key = hashName(row.id)
+  })
+  const subject = `Item “${truncate(row.id ?? '', 70)}”`
+  attempt(() => {
+    row.calls = calls.flatMap((call) =>
+      naming(`${subject}, call ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item }, config)),
+    )
+  })
+  return row
+}
+
+/** Nothing shows which of two different rows with one id is right, so both are refused. */
+function refuseRepeated(rows: readonly AccountRow[]): AccountRow[] {
+  const contents = new Map<string, Set<string>>()
+  const distinct = rows.filter(({ id, calls, refusal }) => {
+    if (id === undefined) return true
+    const [seen, content] = [contents.get(id) ?? new Set<string>(), `${textOf(calls)}/${refusal?.code}`]
+    if (seen.has(content)) return false
+    contents.set(id, seen.add(content))
+    return true
+  })
+  return distinct.map((row) =>
+    row.id !== undefined && contents.get(row.id)?.size !== 1 ? { ...row, refusal: repeatedRefusal(row.id) } : row,
+  )
+}
+
+const repeatedRefusal = (id: string): RowRefusal => ({
+  code: 'item_id_repeated',
+  message: `Item “${truncate(id, 70)}”: The list has this id more than once, with different content.`,
+  remedy: 'Each id is paid once. Correct the list, or choose an “Id field” that is unique.',
+})
+
+/** The first spelling of an id counts, and later ones are refused. */
+function refuseRespelled(rows: readonly AccountRow[], isCaseSensitive: boolean): AccountRow[] {
+  const spellings = new Map<string, string>()
+  return rows.map((row) => {
+    if (row.id === undefined) return row
+    const folded = foldId(row.id, isCaseSensitive)
+    const first = spellings.get(folded) ?? row.id
+    spellings.set(folded, first)
+    return first === row.id || row.refusal ? row : { ...row, refusal: respelledRefusal(row.id, first, 'is also listed') }
+  })
+}
