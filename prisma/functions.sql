@@ -36,7 +36,7 @@ BEGIN
   END LOOP;
 END $function$;
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.advance_run(change jsonb)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -46,6 +46,7 @@ DECLARE
 BEGIN
   parsed."setsEnd" := change ? 'endedMs';
   parsed."setsWake" := change ? 'wakeMs';
+  parsed."setsWait" := change ? 'waitsFor';
   parsed."checksWake" := change ? 'seenWakeMs';
   parsed."setsBlock" := change->'settlement' ? 'blockNumber';
   parsed."setsBlockHash" := change->'settlement' ? 'blockHash';
@@ -53,7 +54,7 @@ BEGIN
   RETURN advance_run(parsed);
 END $function$;
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.advance_run(change run_change)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -62,10 +63,9 @@ DECLARE
   current "run"%ROWTYPE;
   at_ms BIGINT := change."atMs";
   settled settlement_change := change."settlement";
-  ended BIGINT;
   wake BIGINT;
   seq INT;
-  next_turn TEXT;
+  changed "run"%ROWTYPE;
 BEGIN
   SELECT * INTO current FROM "run" WHERE "id" = change."run" FOR UPDATE;
   IF NOT FOUND OR current."status" <> ALL(change."from") THEN
@@ -78,7 +78,19 @@ BEGIN
   IF change."unlessEffectPending" AND EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
     RETURN FALSE;
   END IF;
-  ended := CASE WHEN change."setsEnd" THEN change."endedMs" ELSE current."ended_ms" END;
+  changed := current;
+  IF current."kind" IS NULL THEN
+    changed."kind" := kind_of_run(current);
+  END IF;
+  changed."status" := COALESCE(change."to", current."status");
+  changed."ended_ms" := CASE WHEN change."setsEnd" THEN change."endedMs" ELSE current."ended_ms" END;
+  changed."released" := COALESCE(change."release", current."released");
+  changed."retrying_since_ms" := COALESCE(change."retryingSinceMs", CASE WHEN NOT change."setsEnd" THEN current."retrying_since_ms" END);
+  changed."waits_for" := CASE
+    WHEN change."setsEnd" OR changed."status" <> current."status" OR change."retryingSinceMs" IS NOT NULL THEN change."waitsFor"
+    -- A run that is parked, or has only effects left, has let later runs start. A late report of a delay must not take that back.
+    WHEN change."setsWait" AND current."waits_for" IS DISTINCT FROM 'owner' AND current."retrying_since_ms" IS NULL THEN change."waitsFor"
+    ELSE current."waits_for" END;
   wake := CASE
     -- Somebody else wants it looked at since it was claimed.
     WHEN change."checksWake" AND current."wake_ms" IS DISTINCT FROM change."seenWakeMs"
@@ -149,6 +161,11 @@ BEGIN
     IF NOT FOUND THEN
       RETURN FALSE;
     END IF;
+    IF change."effects" @> '[{"status": "done"}]' THEN
+      -- An effect that was sent again and has succeeded needs its item no longer.
+      DELETE FROM "open_item" WHERE "run_id" = current."id" AND starts_with("key", 'effect/')
+        AND change."effects" @> jsonb_build_array(jsonb_build_object('step', substr("key", 8), 'status', 'done'));
+    END IF;
   END IF;
   -- A resend tries the refused recipients again, and still leaves out those that have accepted the message.
   IF change."resendEffect" IS NOT NULL THEN
@@ -158,15 +175,17 @@ BEGIN
     IF NOT FOUND THEN
       RETURN FALSE;
     END IF;
+    -- A dismissed item would keep the effect from getting another one if it is given up again.
+    DELETE FROM "open_item" WHERE "run_id" = current."id" AND "key" = 'effect/' || change."resendEffect" AND "closed_ms" IS NOT NULL;
   END IF;
   -- Nobody has to look at a run that ended, unless one of its effects is still to be performed.
-  IF ended IS NOT NULL AND NOT change."setsWake"
+  IF changed."ended_ms" IS NOT NULL AND NOT change."setsWake"
       AND NOT EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
     wake := NULL;
   END IF;
-  -- A queued run lets the next one start once it has ended, is released, or only retries its effects.
-  next_turn := CASE WHEN current."turn" IS NULL THEN NULL
-    WHEN ended IS NOT NULL OR change."release" OR change."retryingSinceMs" IS NOT NULL THEN 'passed'
+  -- A queued run lets the next one start once it no longer blocks. A waiting retry keeps its place, although it blocks no unqueued run.
+  changed."turn" := CASE WHEN current."turn" IS NULL THEN NULL
+    WHEN change."release" OR changed."status" <> 'due' AND NOT blocks_later_runs(changed) THEN 'passed'
     ELSE COALESCE(change."turn", current."turn") END;
   IF change."openItems" IS NOT NULL AND (change."openItems" <> '[]' OR EXISTS (SELECT FROM "open_item" WHERE "run_id" = current."id")) THEN
     PERFORM set_open_items(current."id", current."deployment_id", current."number", change."openItems", at_ms,
@@ -181,22 +200,24 @@ BEGIN
   END IF;
   seq := append_events(current."id", current."last_seq", change."events", at_ms);
   UPDATE "run" SET
-      "status" = COALESCE(change."to", "status"),
+      "status" = changed."status",
+      "kind" = changed."kind",
+      "waits_for" = changed."waits_for",
       "reason" = COALESCE(change."reason", "reason"),
       "prepared" = COALESCE(change."prepared", "prepared"),
       "deadline_ms" = COALESCE(change."deadlineMs", "deadline_ms"),
-      "ended_ms" = ended,
-      "retrying_since_ms" = COALESCE(change."retryingSinceMs", CASE WHEN NOT change."setsEnd" THEN "retrying_since_ms" END),
+      "ended_ms" = changed."ended_ms",
+      "retrying_since_ms" = changed."retrying_since_ms",
       "wake_ms" = wake,
-      "turn" = next_turn,
-      "released" = COALESCE(change."release", "released"),
+      "turn" = changed."turn",
+      "released" = changed."released",
       "version" = COALESCE(change."version", "version"),
       "epoch" = COALESCE(change."epoch", "epoch"),
       "sent_ms" = COALESCE((change."times")."sentMs", "sent_ms"),
       "report_ms" = COALESCE((change."times")."reportMs", "report_ms"),
       "last_seq" = seq
     WHERE "id" = current."id";
-  IF (change."setsWake" AND wake <= at_ms) OR next_turn <> current."turn" THEN
+  IF (change."setsWake" AND wake <= at_ms) OR changed."turn" <> current."turn" THEN
     PERFORM pg_notify('phat_runs', '');
   END IF;
   RETURN TRUE;
@@ -234,6 +255,37 @@ BEGIN
     FROM jsonb_array_elements(events) WITH ORDINALITY AS entry(event, n);
   PERFORM pg_notify('phat_events', append_events.run_id);
   RETURN last_seq + added;
+END $function$;
+
+-- Defined in 20270102095000_run_states
+CREATE OR REPLACE FUNCTION public.blocks_later_runs(r run)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT r."ended_ms" IS NULL AND NOT r."released" AND (r."waits_for" = ANY('{write_result,effect_attempt,effect_retry}')
+    OR r."kind" = 'call_retry' AND r."status" = 'due' AND (r."waits_for" IS NOT NULL OR r."turn" = 'waiting')) IS NOT TRUE
+$function$;
+
+-- Defined in 20270102095000_run_states
+CREATE OR REPLACE FUNCTION public.classify_run(trigger_key text, act jsonb, input jsonb, is_queued boolean, is_created_ended boolean)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+BEGIN
+  RETURN CASE
+    WHEN is_queued THEN CASE
+      WHEN starts_with(trigger_key, 'retry/') THEN 'call_retry'
+      WHEN act#>>'{act,action}' = 'retry' THEN 'event_retry'
+      WHEN input->>'kind' IS NULL OR jsonb_typeof(input#>'{block,number}') IS DISTINCT FROM 'number' THEN 'message'
+      WHEN input->>'kind' = 'block' THEN 'block'
+      ELSE 'event' END
+    WHEN act->'act' ? 'values' THEN 'form'
+    WHEN act#>>'{act,action}' = 'release' THEN 'range_release'
+    WHEN is_created_ended AND act->'act' IS NULL THEN 'lost_work'
+    WHEN starts_with(trigger_key, 'act:') THEN 'manual'
+    ELSE 'schedule' END;
 END $function$;
 
 -- Defined in 20261220170000_driven_runs
@@ -275,7 +327,7 @@ BEGIN
   RETURN NEW;
 END $function$;
 
--- Defined in 20261227020000_admission, 20261229200000_queues
+-- Defined in 20261227020000_admission, 20261229200000_queues, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.count_backlog(up_to bigint, deployment text DEFAULT NULL::text)
  RETURNS integer
  LANGUAGE plpgsql
@@ -286,7 +338,7 @@ AS $function$
 BEGIN
   IF deployment IS NULL THEN
     RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "status" = 'due' AND ("turn" IS DISTINCT FROM 'waiting' OR "deployment_id" NOT IN (
-        SELECT "deployment_id" FROM "run" WHERE "turn" = 'active' AND ("wake_ms" IS NULL OR "reason" <> '')))
+        SELECT "deployment_id" FROM "run" WHERE "turn" = 'active' AND ("wake_ms" IS NULL OR "waits_for" IS NOT NULL)))
       ORDER BY "created_ms" LIMIT up_to) AS waiting);
   END IF;
   RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "deployment_id" = deployment AND "status" = 'due' LIMIT up_to) AS waiting);
@@ -559,7 +611,7 @@ BEGIN
   RETURN new_runs;
 END $function$;
 
--- Defined in 00000000000000_init, 20261220170000_driven_runs, 20261226032140_effect_retries, 20261229200000_queues, 20261231105000_delivery_policy
+-- Defined in 00000000000000_init, 20261220170000_driven_runs, 20261226032140_effect_retries, 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.create_run(change jsonb)
  RETURNS text
  LANGUAGE plpgsql
@@ -569,9 +621,8 @@ DECLARE
   own_turn TEXT;
 BEGIN
   PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
-  IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
-      AND "retrying_since_ms" IS NULL AND NOT "released"
-      AND NOT ("status" = 'due' AND ("reason" <> '' OR "turn" = 'waiting') AND starts_with("trigger_key", 'retry/')) AND "trigger_key" <> change->>'triggerKey') THEN
+  IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" r WHERE "deployment_id" = change->>'deployment' AND blocks_later_runs(r)
+      AND "trigger_key" <> change->>'triggerKey') THEN
     RETURN 'busy';
   END IF;
   IF change ? 'retries' THEN
@@ -588,14 +639,16 @@ BEGIN
   END IF;
   SELECT COALESCE(MAX("number"), 0) + 1 INTO next_number FROM "run" WHERE "deployment_id" = change->>'deployment';
   INSERT INTO "run" ("id", "number", "deployment_id", "version", "trigger_key", "input", "due_ms", "epoch", "status", "reason", "act",
-      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn", "start_delay_ms")
+      "created_ms", "ended_ms", "wake_ms", "last_seq", "turn", "start_delay_ms", "kind", "note")
     VALUES (change->>'run', next_number, change->>'deployment', (change->>'version')::int, change->>'triggerKey', change->'input',
       (change->>'dueMs')::bigint, (change->>'epoch')::int, change->>'status', COALESCE(change->>'reason', ''),
       NULLIF(change->'act', 'null'), (change->>'atMs')::bigint, (change->>'endedMs')::bigint,
       -- No clock that is ahead makes a run wait that is not put off.
       CASE WHEN change->>'endedMs' IS NULL AND own_turn IS DISTINCT FROM 'waiting'
         THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
-      jsonb_array_length(change->'events'), own_turn, (change->>'startDelayMs')::int)
+      jsonb_array_length(change->'events'), own_turn, (change->>'startDelayMs')::int,
+      classify_run(change->>'triggerKey', change->'act', change->'input', own_turn IS NOT NULL, change->>'endedMs' IS NOT NULL),
+      CASE WHEN change->>'endedMs' IS NULL THEN NULLIF(change->>'reason', '') END)
     ON CONFLICT ("deployment_id", "trigger_key") DO NOTHING;
   IF NOT FOUND THEN
     RETURN 'exists';
@@ -636,7 +689,7 @@ BEGIN
   END IF;
 END $function$;
 
--- Defined in 20270101000007_pruned_events
+-- Defined in 20270101000007_pruned_events, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.end_parked_run(target text, why text, at_ms bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -646,7 +699,7 @@ BEGIN
       'reason', "reason" || ' ' || why, 'endedMs', at_ms, 'atMs', at_ms,
       'events', jsonb_build_array(jsonb_build_object('type', 'run.ended',
         'data', jsonb_build_object('end', 'cancelled', 'reason', "reason" || ' ' || why)))))
-    FROM "run" WHERE "id" = target AND "status" = 'observing' AND "released");
+    FROM "run" WHERE "id" = target AND "waits_for" = 'owner');
 END $function$;
 
 -- Defined in 20261229200000_queues
@@ -661,7 +714,7 @@ BEGIN
   RETURN (SELECT "turn" FROM "run" WHERE "deployment_id" = deployment AND "turn" IN ('active', 'waiting') ORDER BY "turn", "number" LIMIT 1);
 END $function$;
 
--- Defined in 20261227010000_indexed_claims, 20261231105000_delivery_policy
+-- Defined in 20261227010000_indexed_claims, 20261231105000_delivery_policy, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.has_active_run(deployment text)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -670,9 +723,7 @@ CREATE OR REPLACE FUNCTION public.has_active_run(deployment text)
  SET enable_bitmapscan TO 'off'
 AS $function$
 BEGIN
-  RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL
-    AND NOT "released"
-      AND NOT ("status" = 'due' AND ("reason" <> '' OR "turn" = 'waiting') AND starts_with("trigger_key", 'retry/')));
+  RETURN EXISTS (SELECT FROM "run" r WHERE "deployment_id" = deployment AND blocks_later_runs(r));
 END $function$;
 
 -- Defined in 20261229051000_deleted_runs
@@ -733,6 +784,15 @@ BEGIN
     RETURN NEXT change->>'deployment';
   END LOOP;
 END $function$;
+
+-- Defined in 20270102095000_run_states
+CREATE OR REPLACE FUNCTION public.kind_of_run(r run)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT COALESCE(r."kind", classify_run(r."trigger_key", r."act", r."input", r."turn" IS NOT NULL, r."status" = 'skipped' AND r."last_seq" = 2))
+$function$;
 
 -- Defined in 20261227020000_admission
 CREATE OR REPLACE FUNCTION public.log_messages(entries jsonb, max_kept integer)
@@ -1117,14 +1177,14 @@ BEGIN
   RETURN true;
 END $function$;
 
--- Defined in 20261229200000_queues, 20261231105000_delivery_policy
+-- Defined in 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states
 CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint, scope text DEFAULT NULL::text)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 BEGIN
   DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"))
-    AND (scope IS NULL OR (scope = 'trigger') = ("slot" = -1));
+    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE;
   INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
       "reason", "remedy", "opened_ms", "sent_ms")
     SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",

@@ -2,7 +2,14 @@ import * as z from 'zod'
 import { chainId, hex32, timeMs } from './ids'
 import { nextPage, pageQuery } from './pages'
 
-const slot = z.int().min(-1).max(1_000_000).meta({ description: 'The slot of the undelivered report, or -1 for the run’s trigger.' })
+const slot = z
+  .int()
+  .min(-1)
+  .max(1_000_000)
+  .meta({
+    description:
+      'The slot of the undelivered report, -1 for the run’s trigger, or 900000 and above for a message or upload that was given up.',
+  })
 const total = z.int32().min(0)
 
 /** Accepted work that was not carried out. */
@@ -12,7 +19,7 @@ const openItemSchema = z.object({
   slot,
   kind: z
     .enum(['trigger', 'call', 'feed'])
-    .meta({ description: 'A message or event that was not handled, or an undelivered call or feed write.' }),
+    .meta({ description: 'A message or event that was not handled, a message that was not sent, or an undelivered call or feed write.' }),
   target: z.object({ chain: chainId, receiver: z.string() }).nullable(),
   validUntilMs: timeMs.nullable().meta({ description: 'Until this time, anyone can still deliver the signed report.' }),
   canRetry: z

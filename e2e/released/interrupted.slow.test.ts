@@ -1,7 +1,6 @@
 import { type Hex, slice } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { checklistRiskSchema } from '@/app/_schemas/checklist'
-import { isParked } from '@/engine/runtime/coordinator/park-event'
 import { OUTSIDE_HOST, type Outside, serveOutside } from '../../scripts/release/interrupted/outside.fixture'
 import { RECEIVERS } from '../../scripts/release/interrupted/receivers'
 import { balanceAt, type SubstrateHistory } from '../../scripts/release/interrupted/substrate-node.fixture'
@@ -46,9 +45,23 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
 
   test('each run still waits after the migrations, and evidence, waivers and a feed’s newest message are as they were', async () => {
     const { engine, database } = opened
-    expect(isParked(await runOf(parked.runId))).toBe(true)
-    expect(await runOf(waitingRetry.runId)).toMatchObject({ status: 'due', reason: expect.stringContaining('gas budget') })
-    expect(await runOf(awaited.confirmed)).toMatchObject({ status: 'settling', retryingSinceMs: expect.any(Number) })
+    expect(await runOf(parked.runId)).toMatchObject({ kind: 'event', status: 'observing', waitsFor: 'owner' })
+    expect(await runOf(waitingRetry.runId)).toMatchObject({
+      kind: 'call_retry',
+      status: 'due',
+      waitsFor: 'precondition',
+      note: '',
+      reason: expect.stringContaining('gas budget'),
+    })
+    expect(await runOf(awaited.confirmed)).toMatchObject({
+      status: 'settling',
+      waitsFor: 'write_result',
+      retryingSinceMs: expect.any(Number),
+    })
+    expect([(await runOf(form.runId)).kind, (await runOf(recovered.runId)).kind]).toEqual(['form', 'lost_work'])
+    const filled = await database.query(`select distinct kind is not null as "hasKind", ended_ms is null or wake_ms is not null
+      or id in (select run_id from open_item where closed_ms is null) as "isLive" from run order by 1`)
+    expect(filled.rows).toEqual([false, true].map((isLive) => ({ isLive, hasKind: isLive })))
     const effects = await database.query(`select run_id from effect where status = 'pending'`)
     expect(effects.rows.map((row) => row.run_id).sort()).toEqual(Object.values(awaited).sort())
     for (const [file, run] of Object.entries(recorded.evidence))

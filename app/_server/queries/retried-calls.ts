@@ -2,7 +2,7 @@ import type { Database } from '../database'
 import type { RunSummaryRow } from './run-amounts'
 
 /** The inverse of `retryKey`. Lists read the key, because a run’s act and input are large and may be pruned. */
-export const RETRY_KEY = /^retry\/(0x[0-9a-f]{64})\/(\d+)$/
+const RETRY_KEY = /^retry\/(0x[0-9a-f]{64})\/(\d+)$/
 
 /** Returns, by run id, the earlier run and the slot whose call a run signs again. Most lists have no such run, and cost no query. */
 export async function findRetriedCalls(

@@ -5,7 +5,7 @@ import type { Database } from '../database'
 import { findDemoRuns } from './demo-runs'
 import { findIdleRuns } from './idle-runs'
 import { findMessageOnly } from './message-only'
-import { findRetriedCalls, RETRY_KEY } from './retried-calls'
+import { findRetriedCalls } from './retried-calls'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
 import { withSightings } from './run-sightings'
 
@@ -22,7 +22,7 @@ export const summaryColumns = {
   endedMs: true,
   retryingSinceMs: true,
   turn: true,
-  released: true,
+  waitsFor: true,
   triggerKey: true,
   lastSeq: true,
   deployment: { select: { name: true } },
@@ -33,7 +33,6 @@ type RunRow = Prisma.RunGetPayload<{ select: typeof summaryColumns }>
 
 /** A run as lists show it. */
 export function toRunSummary(row: RunRow): RunSummaryRow {
-  const isParked = row.status === 'observing' && row.released && !RETRY_KEY.test(row.triggerKey)
   return {
     id: row.id,
     number: row.number,
@@ -45,9 +44,8 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
     dueMs: Number(row.dueMs),
     createdMs: Number(row.createdMs),
     endedMs: row.endedMs === null ? null : Number(row.endedMs),
-    // A waiting run has no reason until an attempt has failed.
-    ...(row.retryingSinceMs === null || row.reason === '' ? {} : { retryingSinceMs: Number(row.retryingSinceMs) }),
-    ...((row.turn === 'waiting' && row.status === 'due') || isParked ? { queued: true } : {}),
+    ...(row.waitsFor === 'effect_retry' ? { retryingSinceMs: Number(row.retryingSinceMs) } : {}),
+    ...((row.turn === 'waiting' && row.status === 'due') || row.waitsFor === 'owner' ? { queued: true } : {}),
     ...(row.status === 'settled' && row.settlements.length === 0 ? { offChain: true } : {}),
     lastSeq: row.lastSeq,
   }

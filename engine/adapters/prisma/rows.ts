@@ -3,7 +3,8 @@ import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx 
 import type { DeploymentRecord, RunRecord, SettlementRecord, TxRecord, VersionRecord } from '../../interfaces'
 import { foundersSchema, keyChangesSchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
 import { anyJson } from '../../protocol/observe/storable'
-import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../protocol/record/statuses'
+import { runKindSchema, runStateSchema } from '../../protocol/record/run-status'
+import { deploymentStatusSchema, operatorStopSchema, settlementStatusSchema } from '../../protocol/record/statuses'
 import { unwrittenFeedSchema } from '../../protocol/record/unwritten-feed'
 import { hex, preparedSchema, reportFromJson } from './column-schemas'
 
@@ -12,8 +13,9 @@ export const toHex = (text: string): `0x${string}` => hex.parse(text)
 /** Parses a nullable column that holds 0x-hex. */
 export const toHexOrNull = (text: string | null): `0x${string}` | null => (text === null ? null : toHex(text))
 
-/** The select list for raw SQL queries on `run`, with the column aliases that {@link toRun} expects. */
+/** The select list for raw SQL queries on a table or alias `run`, with the column aliases that {@link toRun} expects. */
 export const RUN_COLUMNS = `id, number, deployment_id as "deploymentId", version, trigger_key as "triggerKey", input, due_ms as "dueMs", epoch, status,
+  kind_of_run(run) as kind, waits_for as "waitsFor", note,
   reason, act, turn, released, prepared, last_seq as "lastSeq", wake_ms as "wakeMs", deadline_ms as "deadlineMs", created_ms as "createdMs", ended_ms as "endedMs",
   pinned, cleared_ms as "clearedMs", retrying_since_ms as "retryingSinceMs"`
 
@@ -30,11 +32,13 @@ export function toRun(row: Run): RunRecord {
     input: anyJson.parse(row.input),
     dueMs: Number(row.dueMs),
     epoch: row.epoch,
-    status: runStatusSchema.parse(row.status),
+    kind: runKindSchema.parse(row.kind),
+    ...runStateSchema.parse(row),
+    note: row.note ?? '',
     reason: row.reason,
     act: row.act === null ? null : signedActSchema.parse(row.act),
     turn: turnSchema.parse(row.turn),
-    isReleased: row.released,
+    letsNextStart: row.released,
     prepared: row.prepared === null ? null : preparedSchema.parse(row.prepared),
     deadlineMs: row.deadlineMs === null ? null : Number(row.deadlineMs),
     wakeMs: row.wakeMs === null ? null : Number(row.wakeMs),

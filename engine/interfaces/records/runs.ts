@@ -9,6 +9,7 @@ import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { Exchange, Observation } from '../../protocol/observe/observation'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { NewRunEvent } from '../../protocol/record/events'
+import type { RunKind, RunState } from '../../protocol/record/run-status'
 import type { EffectStatus, RunStatus, SettlementStatus } from '../../protocol/record/statuses'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { QueuedStart } from '../../protocol/schedule/queue'
@@ -90,10 +91,10 @@ export interface FeedMessage {
   isFiltered: boolean
 }
 
-/** Accepted work that was not carried out: a whole trigger, or one report. */
+/** Accepted work that was not carried out: a whole trigger, one report or one effect. */
 export interface NewOpenItem {
   kind: 'trigger' | 'call' | 'feed'
-  /** The report’s slot, or -1 for the trigger. */
+  /** The report’s slot, -1 for the trigger, or from `FIRST_EFFECT_SLOT` on for an effect. */
   slot: number
   chain?: string
   receiver?: Hex
@@ -107,7 +108,9 @@ export interface NewOpenItem {
 }
 
 /** A run’s row. Times are Unix ms. */
-export interface RunRecord {
+export type RunRecord = RunFields & RunState
+
+interface RunFields {
   id: Hex
   /** The run’s sequence number within its deployment, starting at 1. */
   number: number
@@ -117,14 +120,17 @@ export interface RunRecord {
   input: Value
   dueMs: number
   epoch: number
-  status: RunStatus
+  kind: RunKind
+  /** Only displayed: no decision depends on it. */
   reason: string
+  /** The scheduler’s remark, for example about missed times. `prepared.note` continues it. */
+  note: string
   /** The owner’s signed act, if the run was started manually. */
   act: SignedAct | null
   /** Null for a scheduled or manual run, which is not queued. */
   turn: Turn | null
-  /** Whether the run lets later runs start, although its writes are not final. A parked run is released too (`isParked`). */
-  isReleased: boolean
+  /** Whether the run lets later runs start, although it has not ended. */
+  letsNextStart: boolean
   prepared: Prepared | null
   deadlineMs: number | null
   /** The time from which an engine should claim the run, as of this read. Null if there is nothing to do for it. */
@@ -151,7 +157,7 @@ export interface NewRun {
   act?: SignedAct
   atMs: number
   endedMs?: number
-  /** If true, the run is not created while another run of the deployment has neither ended nor been released. */
+  /** If true, the run is not created while another run of the deployment blocks later runs. */
   exclusive: boolean
   /** Set for a queued run. An `ordered` one waits until the earlier ones have passed their turn. */
   queue?: 'ordered' | 'concurrent'
@@ -195,6 +201,11 @@ export interface RunChange {
   run: Hex
   from: readonly RunStatus[]
   to?: RunStatus
+  /**
+   * If absent, it is reset to null by a change of the status or of `endedMs`. Only such a change ends a wait for the owner, and a wait for
+   * effects is set together with `retryingSinceMs`.
+   */
+  waitsFor?: RunState['waitsFor']
   reason?: string
   prepared?: Prepared
   /** A queued run takes the version and the epoch that are current when it starts. */
@@ -206,10 +217,10 @@ export interface RunChange {
   release?: true
   /** When the run’s message was sent, and the time in its reports. */
   times?: { sentMs: number; reportMs: number }
-  /** Replaces the run’s open items. */
+  /** Replaces the run’s open items, except those of effects, which stay until the effect succeeds. */
   openItems?: NewOpenItem[]
-  /** Limits the items that `openItems` removes to that of the trigger, or to those of reports. */
-  itemScope?: 'trigger' | 'reports'
+  /** Limits the items that `openItems` removes to that of the trigger, or to none. */
+  itemScope?: 'trigger' | 'none'
   /** Closes the open items of earlier runs that have one of these keys. */
   supersedes?: string[]
   /** When the run’s message was sent. It is stored with `openItems`, and `supersedes` closes no feed’s item that was sent later. */

@@ -8,7 +8,6 @@ import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { chainOverHttp } from '../../protocol/observe/chain-reads'
 import { driveRun } from '../coordinator/drive'
-import { isParked } from '../coordinator/park-event'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { receiverOf } from '../member/counter.fixture'
 import { settleRun } from '../member/drive.fixture'
@@ -77,7 +76,7 @@ async function deploy(graph, reader, committee = [], contract = 'feed') {
         await driveRun(deps, await deps.store.run(run))
         const stored = await deps.store.run(run)
         await at.installation.node.finalize()
-        expect(isParked(stored), stored.reason).toBe(true)
+        expect(stored.waitsFor, stored.reason).toBe('owner')
       }, 30_000)
       return run
     },

@@ -12,6 +12,7 @@ import { isOperator } from '../../protocol/committee/committee'
 import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { checkStoredQuote } from '../../protocol/record/evidence-quotes'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
@@ -19,7 +20,6 @@ import { digestsOf } from '../member/attest'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
-import { hasOwnInput } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { faultItemsOf } from '../runs/safe/fault-items'
 import { statesOf } from '../runs/state'
@@ -92,7 +92,7 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
     invalidateCatchUp(deps, run.deploymentId)
     const ageMs = resumedMs - agreement.nowMs
     // Observations that had expired before the run was created were made for a former installation, as when events are backfilled.
-    if (run.turn !== null && agreement.nowMs + terms.validityMs < run.createdMs) {
+    if (RUN_KINDS[run.kind].isQueued && agreement.nowMs + terms.validityMs < run.createdMs) {
       await skipHandledRun(deps, loaded, Math.min(...timesOf(agreement.set)), change)
       return null
     }
@@ -224,7 +224,7 @@ async function conclude(
     ...(remedy === undefined ? {} : { remedy }),
     ...(blockedFeeds && { blockedFeeds }),
   }
-  const hasFaultItems = !hasOwnInput(run) && bundle.content.settlements.some(({ account }) => account)
+  const hasFaultItems = !RUN_KINDS[run.kind].hasOwnInput && bundle.content.settlements.some(({ account }) => account)
   const items = hasFaultItems
     ? faultItemsOf(bundle, deps.catalogue, outcome, await deps.store.openItemKeys(run.deploymentId, SAFE_ITEM_PREFIX))
     : {}

@@ -55,7 +55,9 @@ async function open(graph, terms) {
     async move(value: number) {
       installation.setPrice(String(value))
       await (graph.nodes[0].brick === 'webhook' ? queue.send(value) : pressRun(installation, queue.id))
-      await after(() => queue.runs().then((runs) => runs.at(-1))).toSatisfy(({ isReleased, status }) => isReleased || status === 'skipped')
+      await after(() => queue.runs().then((runs) => runs.at(-1))).toSatisfy(
+        ({ letsNextStart, status }) => letsNextStart || status === 'skipped',
+      )
     },
   }
 }
@@ -106,7 +108,7 @@ test('a feed waits for finality only while fewer than a quorum of its nodes are 
   old.add(OPERATORS[1].address)
   await pressRun(installation, feed.id)
   await feed.shows(1, 2)
-  expect((await feed.runs()).map(({ isReleased }) => isReleased)).toEqual([true, false])
+  expect((await feed.runs()).map(({ letsNextStart }) => letsNextStart)).toEqual([true, false])
 })
 
 test('the next run makes an expired write good', async () => {

@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../interfaces'
 import { isKeptBy, isPausing } from '../../protocol/deploy/transfer'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
@@ -12,7 +13,6 @@ import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effect
 import { followReports } from './follow-reports'
 import { memberTask } from './member-task'
 import { observe } from './observe'
-import { isParked } from './park-event'
 import { postpone, recheckDeployment } from './postpone'
 import { prepare } from './prepare'
 import { admitQueuedRun } from './queue-head'
@@ -24,7 +24,7 @@ import { uploadBeforeSettling } from './store-first'
  * completes, so a run that another process left resumes from its stored status. The transaction monitor tracks the signed settlements.
  */
 export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void> {
-  if (isParked(run)) return void (await advanceRun(deps, { run: run.id, from: ['observing'], wakeMs: null }))
+  if (run.waitsFor === 'owner') return void (await advanceRun(deps, { run: run.id, from: ['observing'], wakeMs: null }))
   const attestedRun = await runUntilAttested(deps, await withVersion(deps, run))
   if (!attestedRun || (await performSingleEffect(deps, attestedRun))) return
   const hasReportsToSend = attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null
@@ -51,7 +51,7 @@ export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void>
 /** Runs the phases up to and including attestation. Returns null if this process has nothing more to do for the run. */
 async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<AttestedRun | null> {
   const { status } = loaded.run
-  const isQueued = loaded.run.turn !== null
+  const isQueued = RUN_KINDS[loaded.run.kind].isQueued
   if (isQueued && (status === 'due' || status === 'observing') && !(await admitQueuedRun(deps, loaded))) return null
   // A release is accepted while another run is in progress, whose state its own run needs.
   if (status === 'due' && loaded.run.act?.act.action === 'release' && (await deps.store.hasUnqueuedRunBefore(loaded.run))) {

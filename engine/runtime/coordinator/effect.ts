@@ -12,8 +12,8 @@ import { advanceRun } from '../runs/advance'
 import { crashAfter } from '../runs/crash-point'
 import { finishByEffects, finishIfSettled, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
-import { itemsOfEffect } from '../runs/open-items'
 import { agreementOf, outcomeOf } from '../runs/outcome'
+import { itemsOfEffects } from '../runs/results/effect-items'
 import { dependsOnWrite, isWriteRow, loadResultBefore } from '../runs/results/write-results'
 import { countRunsAhead, findSupersedingRun } from '../runs/superseded-effect'
 import { checkAwaitedWrite } from './after-write/await-write'
@@ -116,7 +116,7 @@ interface Attempt {
 async function saveAttempt(deps: RuntimeDeps, { run, bundle }: PreparedRun, result: Attempt | null): Promise<number | null> {
   if (!result) return null
   const { effect, event } = result
-  const items = itemsOfEffect(run, { ...effect, dependsOnWrite: dependsOnWrite(bundle, effect) })
+  const items = itemsOfEffects({ run, bundle }, [effect])
   await advanceRun(deps, { run: run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...items })
   return effect.nextMs ?? null
 }

@@ -189,7 +189,7 @@ test('an admin’s pause cancels a retry beside a feed, and leaves an open item'
 test('a retry beside a feed continues after a crash while its members observe', async () => {
   const { queue, receiver, retry } = await retryBesideFeed()
   await crashWhileObserving(queue)
-  expect(await deps.store.run(retry.run)).toMatchObject({ status: 'observing', isReleased: true })
+  expect(await deps.store.run(retry.run)).toMatchObject({ status: 'observing', letsNextStart: true })
   expect(await deps.store.deploymentActivity([queue.id])).toMatchObject([{ openRuns: [{ runId: retry.run }] }])
   await queue.finish()
   expect([await queue.paid(receiver.address), await openItems(queue)]).toEqual([[7], []])

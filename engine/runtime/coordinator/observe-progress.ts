@@ -73,7 +73,7 @@ export function createProgressWriter(
       } as const
       if (!(await advanceRun(deps, change))) return null
       rememberAgreement(deps, run.id, agreement)
-      return { ...loaded, run: { ...run, prepared, status: 'attesting' } }
+      return { ...loaded, run: { ...run, prepared, status: 'attesting', waitsFor: null } }
     },
     /** Releases the run with `reason` shown on its page, so that it holds no claim while it waits. */
     async postpone(reason: string): Promise<null> {
@@ -81,6 +81,7 @@ export function createProgressWriter(
         run: run.id,
         from: from(),
         to: 'observing',
+        waitsFor: 'precondition',
         reason,
         wakeMs: deps.clock.nowMs() + POSTPONE_MS,
         ...takeUnsaved(),
@@ -97,7 +98,8 @@ export function createProgressWriter(
       const hasUnsaved = !isOpen || reason !== null || responses.answers.length > answers || responses.refusals.length > refusals
       if (atMs < nextMs) return hasUnsaved ? nextMs : Number.POSITIVE_INFINITY
       if (!hasUnsaved) return Number.POSITIVE_INFINITY
-      if (!(await advanceRun(deps, { run: run.id, from: from(), to: 'observing', ...reason, ...takeUnsaved() }))) return null
+      const waitsFor = error ? 'precondition' : null
+      if (!(await advanceRun(deps, { run: run.id, from: from(), to: 'observing', waitsFor, ...reason, ...takeUnsaved() }))) return null
       shownError = error
       nextMs = atMs + PROGRESS_INTERVAL_MS
       return Number.POSITIVE_INFINITY

@@ -7,6 +7,7 @@ import { commonCause, headFailures, type WorkerFailure } from '../../protocol/ag
 import { MAX_SKEW_MS, timesOf } from '../../protocol/agree/observation-times'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { derivedSteps } from '../../protocol/evaluate/evaluate'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
@@ -46,7 +47,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   const { committee } = run.prepared
   const { n, f, q } = committee
   const hasOperators = operatorsOf(terms) !== undefined
-  const isQueued = run.turn !== null
+  const isQueued = RUN_KINDS[run.kind].isQueued
   const gracePeriodMs = Math.max(deps.timeouts.graceMs, hasOperators ? OPERATOR_GRACE_MS : 0)
   const nowMs = monotonicClock(deps.clock)
   const stored = run.status === 'observing' ? await deps.store.observations(run.id) : []

@@ -2,11 +2,11 @@
 // It ends when that item is closed (`end_parked_run` in SQL).
 
 import { type FaultData, readSighting } from '../../../bricks/kit'
-import type { ObservationRecord, RunChange, RunRecord } from '../../interfaces'
+import type { ObservationRecord, RunChange } from '../../interfaces'
 import { headFailures } from '../../protocol/agree/common-cause'
-import { isRetry } from '../../protocol/attest/retry'
 import { ARCHIVE_REMEDY } from '../../protocol/chain-watch/event-retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import type { RuntimeDeps } from '../deps'
@@ -17,9 +17,6 @@ import type { PreparedRun } from '../runs/load'
 import { openItemsOf, withRestoreWarning } from '../runs/open-items'
 import type { MemberRefusal } from './ask-members'
 
-/** Whether a run waits for its owner to retry or dismiss its event. A call’s retry can be released while observing, but is never parked. */
-export const isParked = (run: RunRecord): boolean => run.status === 'observing' && run.isReleased && !isRetry(run)
-
 /** Nodes before 0.4.0 report a pruned trigger as `not_on_chain`. */
 const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boolean =>
   code === 'event_pruned' ||
@@ -28,8 +25,9 @@ const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boole
 
 /** Returns the functions that park a run, or undefined unless it has an event, a request or a threshold crossing. */
 export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
-  const watch = run.turn === null || isRetry(run) ? null : triggerOf(bundle.content, deps.catalogue)?.watch
-  if (!watch || watch.kind === 'block') return undefined
+  const { canPark } = RUN_KINDS[run.kind]
+  const watch = (canPark || run.kind === 'event_retry') && triggerOf(bundle.content, deps.catalogue)?.watch
+  if (!watch) return undefined
   const { steps } = bundle.content.plan
   const optional = optionalValuesOf(steps, deps.catalogue)
   const { members } = run.prepared.committee
@@ -52,7 +50,7 @@ export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
       const { block } = readSighting(watch.kind, run.input)
       const reason = `The event in block ${block.number} of ${watch.chain} needs an archive node: the RPC nodes of ${who} have pruned the state that its run reads.`
       const why = { code: 'event_pruned', reason, remedy: withRestoreWarning(deps, block, ARCHIVE_REMEDY) }
-      if (run.act) await endRun(deps, run, 'refused', why, progress)
+      if (!canPark) await endRun(deps, run, 'refused', why, progress)
       else {
         const items = openItemsOf(await loadEndFacts(deps, { run, end: 'refused', why }, {}, undefined))
         await advanceRun(deps, {
@@ -61,6 +59,7 @@ export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
           run: run.id,
           from: ['due', 'observing'],
           to: 'observing',
+          waitsFor: 'owner',
           reason,
           release: true,
           wakeMs: null,

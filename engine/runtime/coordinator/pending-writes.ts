@@ -4,6 +4,7 @@ import { withDecimalStrings } from '../../protocol/attest/families'
 import { writesOf } from '../../protocol/attest/group-writes'
 import type { Committee } from '../../protocol/committee/committee'
 import { MAX_PENDING_WRITES, type PendingWrite } from '../../protocol/delivery/pending-writes'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { waitAtMost } from '../async/wait-at-most'
 import type { RuntimeDeps } from '../deps'
@@ -40,7 +41,7 @@ export async function findPendingWrites(
     const earlier = await loadRun(deps, id, ['settling', 'settled', 'partly_settled'])
     if (!earlier || !isPrepared(earlier)) continue
     for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, earlier)).reports)) {
-      if (!isPending(slot, nowMs) || (run.turn === null && mayBeStuck(slot, earlier.run, run.version, targets))) continue
+      if (!isPending(slot, nowMs) || (!RUN_KINDS[run.kind].isQueued && mayBeStuck(slot, earlier.run, run.version, targets))) continue
       const isNewest = writesOf(slot.report).filter((write) => missing.delete(feedIdOf(write))).length > 0
       if (!isNewest) continue
       const write = await withSignatures(deps, slot, committee)

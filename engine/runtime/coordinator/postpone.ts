@@ -1,5 +1,6 @@
 import type { Fault } from '../../../bricks/kit'
 import { scheduledInput } from '../../../bricks/kit/time/scheduled-time'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { OLDEST_DUE_MS, triggerOf } from '../../protocol/schedule/due'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
@@ -7,7 +8,6 @@ import { endRun, joinSentences } from '../runs/finish'
 import type { LoadedRun } from '../runs/load'
 import { TransientShortfall } from '../signer-sets/collect-quorum'
 
-const WAITING = 'The run waits until'
 const RECHECK_MS = 200
 const MINING_RETRY_MS = 2_000
 /** Each attempt makes several RPC requests, and may request signatures from every node. */
@@ -21,9 +21,6 @@ const WAITS: Record<string, { awaited: string; extraMs: number }> = {
 const UNSIGNED_REMEDY =
   'Ask those operators to check “phat node status”. A replaced operator’s node must keep running until the handover is done.'
 
-/** Returns a due run’s note. Its reason is that note, followed by what an earlier attempt was waiting for. */
-export const noteOf = ({ run }: LoadedRun): string => run.reason.split(WAITING)[0]?.trim() ?? ''
-
 /**
  * Returns the time until which a run is worth starting, in Unix ms. Members refuse a trigger that is too old. A scheduled run reads the
  * chain as of its due time, so it is dropped once the next one is due.
@@ -36,7 +33,7 @@ function lastStartMs({ catalogue }: RuntimeDeps, { run, bundle }: LoadedRun): nu
 /** Whether a scheduled run would give a feed the value of its due time with a new timestamp, although the next run is already due. */
 export function isSuperseded(deps: RuntimeDeps, loaded: LoadedRun, nowMs: number): boolean {
   const { run, bundle } = loaded
-  const isScheduled = run.turn === null && scheduledInput.safeParse(run.input).success
+  const isScheduled = !RUN_KINDS[run.kind].isQueued && scheduledInput.safeParse(run.input).success
   return isScheduled && bundle.content.settlements.some(({ feed }) => feed) && nowMs >= lastStartMs(deps, loaded)
 }
 
@@ -49,8 +46,14 @@ export interface Wait {
 
 /** Postpones a run that has no agreement yet, and shows why on its page. */
 export function postpone(deps: RuntimeDeps, loaded: LoadedRun, { awaited, details = [], retryMs = RETRY_MS }: Wait): Promise<boolean> {
-  const reason = joinSentences([noteOf(loaded), `${WAITING} ${awaited}.`, ...details])
-  return advanceRun(deps, { run: loaded.run.id, from: ['due', 'observing'], reason, wakeMs: deps.clock.nowMs() + retryMs })
+  const reason = joinSentences([loaded.run.note, `The run waits until ${awaited}.`, ...details])
+  return advanceRun(deps, {
+    run: loaded.run.id,
+    from: ['due', 'observing'],
+    waitsFor: 'precondition',
+    reason,
+    wakeMs: deps.clock.nowMs() + retryMs,
+  })
 }
 
 /** Has a queued run claimed again, after the owner has changed its deployment. `admitQueuedRun` then finds out how. */
@@ -64,7 +67,7 @@ export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault:
   const { run, terms } = loaded
   const { code, message, remedy, retry } = fault
   const nowMs = deps.clock.nowMs()
-  const isQueued = run.turn !== null
+  const isQueued = RUN_KINDS[run.kind].isQueued
   if (code === 'run_overtaken' && isQueued && (await deps.store.deployment(run.deploymentId))?.version !== run.version)
     return recheckDeployment(deps, loaded)
   if (code === 'run_overtaken') return endRun(deps, run, 'skipped', { reason: message, code, remedy })

@@ -6,6 +6,7 @@ import { releasesInForce } from '../../protocol/attest/releases'
 import { isRetry, requireRetryTarget, retryInputSchema } from '../../protocol/attest/retry'
 import { type Committee, operatorCards, quorumOf, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { relevantRuntimes } from '../../protocol/record/runtimes'
 import { epochOf } from '../../protocol/schedule/due'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -17,20 +18,20 @@ import { checkNodes } from '../runs/node-presence'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
 import { findPendingWrites } from './pending-writes'
-import { endOrPostpone, noteOf } from './postpone'
+import { endOrPostpone } from './postpone'
 import { planQueuedStart } from './queued-start'
 import { startingState } from './starting-state'
 
 /** Step 1 of a run: determines the committee, and opens each target chain for it. Returns null if the run was ended or postponed instead. */
 export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
-  const note = noteOf(due)
   try {
     const status = operatorsOf(due.terms) ? await checkNodes(deps, due.terms) : undefined
     const nodes = status?.available ?? 'current'
     const parties = [{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])]
     const runtimes = relevantRuntimes(parties, zonesIn(due.bundle.content.plan.steps.map(({ config }) => config)).length > 0)
     const startedMs = Math.max(deps.clock.nowMs(), due.run.dueMs)
-    const loaded = due.run.turn !== null && nodes !== 'earlier' ? { ...due, run: { ...due.run, epoch: epochOf(startedMs) } } : due
+    const loaded =
+      RUN_KINDS[due.run.kind].isQueued && nodes !== 'earlier' ? { ...due, run: { ...due.run, epoch: epochOf(startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
@@ -46,7 +47,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
       ...pending,
       ...(queue && { queue }),
       ...(runtimes && { runtimes }),
-      note,
+      note: due.run.note,
     }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
@@ -54,7 +55,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     // The run queue retries a drawn committee’s run after other transient faults.
     if (error.retry && !operatorsOf(due.terms) && !['account_opening', 'state_reserved', 'state_unavailable'].includes(error.code))
       throw error
-    await endOrPostpone(deps, { ...due, run: { ...due.run, reason: note } }, error)
+    await endOrPostpone(deps, due, error)
     return null
   }
 }

@@ -44,15 +44,25 @@ async function admit({ text = 'webhook dedupe call', run, deployment, nodes, age
       result = reason?.match(/waits until [^.]+/)?.[0] ?? [next && `version ${next}`, turn].filter(Boolean).join(', ')
     },
   }
-  const stored = { turn: 'active', status: 'due', version: 1, reason: '', triggerKey: 'key', dueMs: NOW_MS - ageMs, ...run }
+  const stored = {
+    turn: 'active',
+    status: 'due',
+    kind: 'message',
+    version: 1,
+    waitsFor: null,
+    note: '',
+    triggerKey: 'key',
+    dueMs: NOW_MS - ageMs,
+    ...run,
+  }
   const isAdmitted = await admitQueuedRun({ store, catalogue, clock: { nowMs: () => NOW_MS } }, { ...version, run: stored })
   expect(isAdmitted).toBe(result === 'starts')
   return result
 }
 
 const chain = { awaited: 'the chain responds' }
-const retry = { triggerKey: 'retry/1' }
-const concurrent = { turn: 'passed', reason: 'It has waited.' }
+const retry = { kind: 'call_retry', triggerKey: 'retry/1' }
+const concurrent = { turn: 'passed', waitsFor: 'precondition' }
 const [paused, upgraded] = [{ status: 'paused' }, { version: 2 }]
 
 test.each([

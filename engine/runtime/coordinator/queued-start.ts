@@ -5,6 +5,7 @@ import { latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { QueuedStart } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
@@ -29,7 +30,7 @@ export async function planQueuedStart(
   targets: Prepared['targets'],
 ): Promise<QueuedStart | undefined> {
   const { run, bundle } = loaded
-  if (run.turn === null) return undefined
+  if (!RUN_KINDS[run.kind].isQueued) return undefined
   const hasQueues = nodes !== 'earlier'
   const place = await placeInTime(deps, loaded, targets)
   // The reports of a run have one time, so either all of its feeds ignore it or none does.
@@ -58,7 +59,7 @@ export async function reportTimesOf(
   loaded: PreparedRun,
   { reports: [first] }: Outcome,
 ): Promise<Pick<RunChange, 'times'>> {
-  const place = first && loaded.run.turn !== null ? await placeInTime(deps, loaded) : undefined
+  const place = first && RUN_KINDS[loaded.run.kind].isQueued ? await placeInTime(deps, loaded) : undefined
   return first && place ? { times: { sentMs: place.sentMs, reportMs: Number(first.report.observedAt) } } : {}
 }
 

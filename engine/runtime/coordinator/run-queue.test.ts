@@ -14,7 +14,7 @@ async function endAfter(fault: Fault): Promise<unknown> {
     status: 'due',
     reason: '',
     prepared: null,
-    turn: null,
+    kind: 'schedule',
   } as unknown as RunRecord
   const refuse = vi.fn(async () => Promise.reject(fault))
   const advance = vi.fn(async () => true)

@@ -32,8 +32,8 @@ export async function settleAttested(
   const { run } = loaded
   const policy = policyOfRun(deps.catalogue, loaded)
   const { stateStoredAt, nextRunAfter } = ruleOf(policy, outcome.reports)
-  const isReleased = isReleasedOnceSigned(policy, outcome.reports)
-  const early = { ...(stateStoredAt === 'signed' && statesOf(outcome, run.prepared)), ...(isReleased && { release: true as const }) }
+  const letsNextStart = isReleasedOnceSigned(policy, outcome.reports)
+  const early = { ...(stateStoredAt === 'signed' && statesOf(outcome, run.prepared)), ...(letsNextStart && { release: true as const }) }
   const transition = { ...change, ...early, ...(await reportTimesOf(deps, loaded, outcome)), from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   const deliverImmediately = report && destinationOf(report.chain).deliverImmediately
@@ -52,7 +52,7 @@ export async function settleAttested(
     (await loadStateUse(deps, loaded, outcome)) === 'reserved'
   ) {
     const isStored = await advanceRun(deps, { ...transition, run: run.id })
-    return isStored ? { ...loaded, run: { ...run, status: 'settling', isReleased }, attestations } : null
+    return isStored ? { ...loaded, run: { ...run, status: 'settling', waitsFor: null, letsNextStart }, attestations } : null
   }
   await deliverImmediately(deps, loaded, report, attestations, transition)
   return null
@@ -85,6 +85,8 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   if (await finishIfSettled(deps, id)) return null
   const hasProgressed = results.some((result) => result.hasProgressed)
   const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
-  if (reason !== '' || (hasProgressed && loaded.run.reason !== '')) await advanceRun(deps, { run: id, from: ['settling'], reason })
+  const waitsFor = failures.length > 0 ? 'relayer' : null
+  const isOutdated = waitsFor !== loaded.run.waitsFor || reason !== loaded.run.reason
+  if (waitsFor || (hasProgressed && isOutdated)) await advanceRun(deps, { run: id, from: ['settling'], waitsFor, reason })
   return waits.length === 0 ? null : deps.clock.nowMs() + Math.min(...waits)
 }

@@ -2,6 +2,7 @@ import type { StateSnapshot } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
@@ -25,7 +26,7 @@ import { checkNewGuard } from './new-guard'
 export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes: NodeSupport): Promise<StateLocation> {
   const { store, catalogue } = deps
   const { run, deployment, terms, version } = loaded
-  const policy = policyOfVersion(catalogue, loaded, nodes, run.turn !== null)
+  const policy = policyOfVersion(catalogue, loaded, nodes, RUN_KINDS[run.kind].isQueued)
   if (policy.state === 'none') return { stateVersion: 0 }
   if (operatorsOf(terms)) await catchUpState(deps, loaded)
   await checkNewGuard(deps, loaded)

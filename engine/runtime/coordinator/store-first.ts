@@ -46,7 +46,7 @@ export async function uploadBeforeSettling(deps: RuntimeDeps, loaded: AttestedRu
   const failed = missing.filter(({ status }) => status === 'failed')
   if (failed.length === 0 && clock.nowMs() <= validUntilMs) {
     const reasons = missing.map(({ step, detail }) => `The settlement waits for “${step}”, which is being retried: ${detail}`)
-    await advanceRun(deps, { run: run.id, from: ['settling'], reason: joinSentences(reasons) })
+    await advanceRun(deps, { run: run.id, from: ['settling'], waitsFor: 'relayer', reason: joinSentences(reasons) })
     const otherEffects = rows.filter(({ step }) => !steps.includes(step))
     const others = await attemptDueEffects(deps, loaded, otherEffects)
     return { wakeMs: Math.min(nextMs ?? validUntilMs, others.nextMs ?? validUntilMs + 1, validUntilMs + 1) }

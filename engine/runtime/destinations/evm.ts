@@ -80,7 +80,13 @@ export const evmDestination: Destination = {
         return
       }
       const reason = describeFailure(deps, run.id, report, error)
-      await advanceRun(deps, { ...transition, run: run.id, reason, wakeMs: deps.clock.nowMs() + retryDelayMs(deps, report, error) })
+      await advanceRun(deps, {
+        ...transition,
+        run: run.id,
+        waitsFor: 'relayer',
+        reason,
+        wakeMs: deps.clock.nowMs() + retryDelayMs(deps, report, error),
+      })
     } finally {
       // The RPC node has seen the signatures in a simulation, so they count even if the run was cancelled meanwhile.
       if (!isSent) await advanceRun(deps, { run: run.id, from: ['cancelled'], attestations: [...attestations], wakeMs: deps.clock.nowMs() })

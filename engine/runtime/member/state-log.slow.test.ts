@@ -28,7 +28,7 @@ beforeAll(async () => {
 })
 afterAll(() => coordinator.close())
 
-const nextRunOf = async (id, version) => ({ ...(await loadVersion(coordinator.deps, id, version)), run: { version, turn: null } })
+const nextRunOf = async (id, version) => ({ ...(await loadVersion(coordinator.deps, id, version)), run: { version, kind: 'schedule' } })
 
 test.each([
   ['simulated workers of the first generation', {}],

@@ -7,6 +7,7 @@ import { sentMsOf } from '../../protocol/attest/report-time'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
@@ -15,7 +16,7 @@ import { originOfCall } from './call-origin'
 import { loadVersion, type PreparedRun } from './load'
 import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
-import { dependsOnWrite } from './results/write-results'
+import { itemsOfEffects } from './results/effect-items'
 import { faultItemsOf } from './safe/fault-items'
 import { loadStateUse } from './state'
 
@@ -38,7 +39,7 @@ export async function loadEndFacts(
   const version = await loadVersion(deps, run.deploymentId, run.version)
   const { content } = version.bundle
   const policy = signed ? policyOfRun(catalogue, signed.loaded) : policyOfVersion(catalogue, version)
-  const trigger = run.turn === null ? null : triggerOf(content, catalogue)
+  const trigger = RUN_KINDS[run.kind].isQueued ? triggerOf(content, catalogue) : null
   const hasEffectSteps = content.plan.steps.some(({ kind }) => kind === 'effect')
   const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
   const effects = mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : []
@@ -48,7 +49,7 @@ export async function loadEndFacts(
   return {
     ...{ run, end, why, policy, hasEffectSteps },
     watch: trigger?.watch?.kind,
-    effects: effects.map((effect) => ({ ...effect, dependsOnWrite: dependsOnWrite(version.bundle, effect) })),
+    effectItems: itemsOfEffects({ run, ...version }, effects).openItems ?? [],
     sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
     isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
     signed: signed && (await loadSignedFacts(deps, signed, change)),

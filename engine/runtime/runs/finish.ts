@@ -5,6 +5,7 @@ import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { RunEnd } from '../../protocol/record/statuses'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../workflow/compile/resolve'
@@ -15,7 +16,7 @@ import { blockedFeedsAfter } from './blocked-feeds'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { loadEndFacts, type SignedRun } from './end-facts'
 import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
-import { hasOwnInput, openItemsOf } from './open-items'
+import { openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
 import { failureOf, isComplete, loadSlotResults, type SlotResult, writeResultsOf } from './results/slot-results'
@@ -56,7 +57,7 @@ export async function endRun(
   change: Partial<RunChange> = {},
   signed?: SignedRun,
 ): Promise<boolean> {
-  const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
+  const note = run.prepared?.note ?? run.note
   const reason = joinSentences([why.reason, note])
   const endedMs = deps.clock.nowMs()
   const isEnded = await advanceRun(deps, {
@@ -66,7 +67,8 @@ export async function endRun(
     reason,
     endedMs,
     // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
-    ...((signed || hasOwnInput(run)) && openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
+    ...((signed || RUN_KINDS[run.kind].hasOwnInput) &&
+      openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })
@@ -112,7 +114,7 @@ export async function endUndelivered(
   const nowMs = deps.clock.nowMs()
   const untilMs = Math.max(...outcome.reports.map(({ report }) => Number(report.validUntil)))
   const { stateStoredAt } = ruleOf(policyOfRun(deps.catalogue, loaded), outcome.reports)
-  const isAwaited = nowMs < untilMs && stateStoredAt !== 'signed' && !loaded.run.isReleased
+  const isAwaited = nowMs < untilMs && stateStoredAt !== 'signed' && !loaded.run.letsNextStart
   const isReserved = isAwaited && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
   const slots = await loadSlotResults(deps, loaded.run.id, outcome.reports)
@@ -129,7 +131,7 @@ const sentRuns = createLruCachePerDeps<PreparedRun>(1_000)
  * fields that no longer change, and its write checks the run’s status.
  */
 export const rememberSentRun = (deps: RuntimeDeps, loaded: PreparedRun): void =>
-  sentRuns(deps).set(loaded.run.id, { ...loaded, run: { ...loaded.run, status: 'settling' } }, cacheSizeOf(loaded))
+  sentRuns(deps).set(loaded.run.id, { ...loaded, run: { ...loaded.run, status: 'settling', waitsFor: null } }, cacheSizeOf(loaded))
 
 /**
  * Fast path for a run whose only report is delivered and final: ends the run and stores `change` in one write. Returns false if the run does not
@@ -161,10 +163,13 @@ async function finishEffects(deps: RuntimeDeps, signed: SignedRun, outcome: Tail
   if (verdict.kind === 'waiting') {
     const retryingSinceMs = run.retryingSinceMs ?? deps.clock.nowMs()
     const reason = joinSentences(verdict.details)
+    const pending = rows.filter(({ status }) => status === 'pending')
+    const awaitsWrite = pending.some((row) => isWriteRow(bundle, row))
+    const waitsFor = pending.some(({ tries }) => tries > 0) ? 'effect_retry' : awaitsWrite ? 'write_result' : 'effect_attempt'
     // The reports have just become final, so the steps after them need not wait for the next check.
-    const isResultDue = run.retryingSinceMs === null && rows.some((row) => row.status === 'pending' && isWriteRow(bundle, row))
+    const isResultDue = run.retryingSinceMs === null && awaitsWrite
     const wake = isResultDue && { wakeMs: retryingSinceMs }
-    await advanceRun(deps, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...wake, ...statesToStore(run, outcome) })
+    await advanceRun(deps, { run: run.id, from: ['settling'], waitsFor, retryingSinceMs, reason, ...wake, ...statesToStore(run, outcome) })
     return false
   }
   await endByVerdict(deps, signed, outcome, verdict, { unlessEffectPending: true })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { policyOf } from '../../protocol/delivery/workflows.fixture'
-import { itemsOfEffect, openItemsOf } from './open-items'
+import { openItemsOf } from './open-items'
 
 const why = { reason: 'It went wrong.', remedy: 'Fix it.' }
-const lostEffect = { status: 'failed', detail: 'The mail bounced.', remedy: 'Fix the address.' }
+const lostEffect = { kind: 'trigger', slot: 900_001, reason: 'The mail bounced.', remedy: 'Fix the address.' }
 
 /** Ends a run. `results` has a word for each write: a state, `ignored`, or the code of a failure. Without it, nothing was signed. */
 function end(text, { results, run, signed, outcome, payload = '0x01', ...facts } = {}) {
@@ -16,8 +16,8 @@ function end(text, { results, run, signed, outcome, payload = '0x01', ...facts }
   })
   const signedOutcome = { reports: slots.map(({ report }) => report), state: { count: 1 }, reason: 'A brick failed.', ...outcome }
   return openItemsOf({
-    ...{ policy, why, end: 'failed', effects: [], hasEffectSteps: false, ...facts },
-    run: { turn: policy.queue === 'none' ? null : 'active', status: 'settling', triggerKey: 'key', act: null, version: 2, ...run },
+    ...{ policy, why, end: 'failed', effectItems: [], hasEffectSteps: false, ...facts },
+    run: { kind: policy.queue === 'none' ? 'schedule' : 'message', status: 'settling', triggerKey: 'key', act: null, version: 2, ...run },
     signed: results === undefined ? undefined : { outcome: signedOutcome, slots, why, latestValueSlots: [], ...signed },
   })
 }
@@ -34,8 +34,8 @@ test.each([
   ['webhook call', { end: 'skipped', run: { status: 'attesting' }, why: { ...why, code: 'already_handled' } }, 1],
   ['webhook notify', { results: '' }, 1],
   ['chain-event call', { why: { code: 'block_replaced' } }, 0],
-  ['new-block call', { watch: 'block' }, 0],
-  ['new-block call', { watch: 'block', run: { act: {} } }, 1],
+  ['new-block call', { watch: 'block', run: { kind: 'block' } }, 0],
+  ['new-block call', { watch: 'block', run: { kind: 'call_retry', act: {} } }, 1],
 ])('a run of %s that ends without a report, with %j, leaves %i items', (text, facts, count) => {
   expect(end(text, facts)).toStrictEqual({ openItems: Array(count).fill({ kind: 'trigger', slot: -1, ...why }) })
 })
@@ -76,7 +76,7 @@ test.each([
   ['interval counter call', 'expired', {}, true, /signed again\.$/],
   ['interval counter call', 'expired', reserved, false, /makes this call again/],
   ['interval counter call@AB', 'expired delivered', reserved, true, /signed again\.$/],
-  ['interval counter call@S, feed', 'expired', { ...reserved, run: { isReleased: true } }, true, /signed again\.$/],
+  ['interval counter call@S, feed', 'expired', { ...reserved, run: { letsNextStart: true } }, true, /signed again\.$/],
   ['interval perform-once call@AB', 'expired delivered', reserved, false, /makes this call again/],
 ])('a lost call of %s (%s, %j) can be signed again: %s', (text, results, facts, canRetry, remedy) => {
   const reason = results.startsWith('expired') ? why.reason : 'It reverted.'
@@ -90,7 +90,7 @@ test.each([
   ['interval once feed', 'expired', reserved, 0],
   ['interval once feed@AB', 'expired delivered', { signed: { isLastWrite: true } }, 1],
   ['interval dedupe feed', 'expired', {}, 0],
-  ['interval dedupe feed', 'expired', { run: { isReleased: true } }, 1],
+  ['interval dedupe feed', 'expired', { run: { letsNextStart: true } }, 1],
   ['webhook feed', 'expired', {}, 1],
   ['webhook once feed', 'expired', reserved, 1],
 ])('a lost write of %s (%s, %j) is an item only if no later run makes it good: %i', (text, results, facts, count) => {
@@ -122,6 +122,7 @@ test.each([
 })
 
 const blocked = { outcome: { code: 'failed' } }
+const effectFailed = { why: { ...why, code: 'effect_failed' }, effectItems: [lostEffect] }
 const lastWrite = { signed: { isLastWrite: true } }
 
 test.each([
@@ -132,15 +133,12 @@ test.each([
   ['interval once feed', 'delivered', { ...lastWrite, end: 'partly_settled' }, /^It went wrong\. Fix it\. The workflow writes only once/],
   ['interval once notify', '', lastWrite, /writes only once/],
   ['interval once feed@AB', 'delivered expired', { ...blocked, ...lastWrite }, /^A brick failed\. The workflow writes only once/],
-  ['webhook feed', 'delivered', { effects: [{ status: 'done' }, lostEffect] }, /^The mail bounced\. Fix the address\.$/],
-  ['interval feed', 'delivered', { effects: [lostEffect] }, /^$/],
+  ['webhook feed', 'delivered', effectFailed, /^The mail bounced\. Fix the address\.$/],
+  ['webhook notify', '', effectFailed, /^The mail bounced\. Fix the address\.$/],
+  ['webhook notify', '', { ...effectFailed, isFromBackup: true }, /^The mail bounced\. The original installation/],
+  ['webhook once notify', '', { ...effectFailed, ...lastWrite }, /^The mail bounced\. Fix the address\. The workflow writes only once/],
+  ['webhook feed', 'delivered', { ...effectFailed, ...blocked }, /^A brick failed\. ,The mail bounced/],
 ])('the outputs that a run of %s has lost besides its reports (%s, %j) give %s', (text, results, facts, expected) => {
   const own = end(text, { results, ...facts }).openItems.filter(({ kind }) => kind === 'trigger')
   expect(own.map(({ reason, remedy }) => `${reason} ${remedy}`).join()).toMatch(expected)
-})
-
-test('a run’s end and an effect that is given up at the same time do not remove each other’s items', () => {
-  const scopeWith = (status) => end('webhook call', { results: 'expired', effects: [{ status: 'done' }, { status }] }).itemScope
-  expect(['pending', 'done'].map(scopeWith)).toEqual(['reports', undefined])
-  expect(itemsOfEffect({ turn: 'passed' }, lostEffect).itemScope).toBe('trigger')
 })

@@ -3,6 +3,7 @@ import type { SlotReport } from '../../protocol/attest/attestation'
 import { type DeliveryPolicy, deliveryPolicyOf, type WritePolicy } from '../../protocol/delivery/policy'
 import { type DeliveryRule, strictestRule } from '../../protocol/delivery/rules'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { LoadedVersion, PreparedRun } from './load'
 
@@ -28,7 +29,7 @@ export const supportOf = ({ pendingWrites, queue }: Pick<Prepared, 'pendingWrite
 
 /** Returns the delivery policy that a run follows. */
 export const policyOfRun = (catalogue: Catalogue, loaded: PreparedRun): DeliveryPolicy =>
-  policyOfVersion(catalogue, loaded, supportOf(loaded.run.prepared), loaded.run.turn !== null)
+  policyOfVersion(catalogue, loaded, supportOf(loaded.run.prepared), RUN_KINDS[loaded.run.kind].isQueued)
 
 type Placed = Pick<SlotReport, 'slot' | 'feeds'>
 

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { RunChange } from '../../interfaces'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from './advance'
 import { isPrepared, loadRun, type PreparedRun } from './load'
@@ -15,7 +16,7 @@ const MINED_POLL_MS = 1_000
 /** Returns the change that releases a run if its delivery policy allows that by now, or else the time at which to ask again. */
 export async function releaseIfDue(deps: RuntimeDeps, loaded: PreparedRun): Promise<Pick<RunChange, 'release' | 'states' | 'wakeMs'>> {
   const { run } = loaded
-  if (run.isReleased) return {}
+  if (run.letsNextStart) return {}
   const outcome = await outcomeOf(deps, loaded)
   const decision = decideRelease(policyOfRun(deps.catalogue, loaded), await loadSlotResults(deps, run.id, outcome.reports))
   if (decision === 'keep') return {}
@@ -28,7 +29,7 @@ export async function releaseOnReceipt(deps: RuntimeDeps, id: Hex): Promise<void
   const loaded = await loadRun(deps, id, ['settling'])
   if (!loaded || !isPrepared(loaded)) return
   // A queued run keeps its turn until it has attempted its effects, so that those stay in order.
-  if (loaded.run.turn !== null || policyOfRun(deps.catalogue, loaded).state === 'none') return
+  if (RUN_KINDS[loaded.run.kind].isQueued || policyOfRun(deps.catalogue, loaded).state === 'none') return
   const change = await releaseIfDue(deps, loaded)
   if (change.release) await advanceRun(deps, { run: id, from: ['settling'], ...change })
 }

@@ -4,7 +4,7 @@ import { isNextStateUndecided, stateUseOf, withoutLateState } from './state'
 
 const outcomeOf = (count) => ({ state: { count }, reports: [{ slot: 0 }] })
 
-function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, isReleased = false, turn = null }) {
+function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, letsNextStart = false, kind = 'schedule' }) {
   const store = {
     state: async () => ({ version: 1, values: { count: 1 } }),
     events: async () => [{ type: wasEnded ? 'run.ended' : 'run.due' }],
@@ -14,7 +14,7 @@ function runOf(text, { wasEnded = true, hasNewer = false, isInProgress = true, i
   const { content, terms } = workflowOf(`interval ${text}`)
   return [
     { store, catalogue },
-    { run: { turn, isReleased, prepared: { stateVersion: 1, pendingWrites: [] } }, bundle: { content }, terms },
+    { run: { kind, letsNextStart, prepared: { stateVersion: 1, pendingWrites: [] } }, bundle: { content }, terms },
   ]
 }
 
@@ -33,8 +33,8 @@ test.each([
   ['dedupe feed', {}, true],
   ['dedupe feed', { hasNewer: true }, false],
   ['dedupe feed', { isInProgress: false }, false],
-  ['dedupe feed', { isReleased: true }, false],
-  ['dedupe feed', { turn: 'active' }, false],
+  ['dedupe feed', { letsNextStart: true }, false],
+  ['dedupe feed', { kind: 'message' }, false],
   ['ewma feed', {}, false],
   ['counter call', {}, false],
   ['deviation call', {}, false],

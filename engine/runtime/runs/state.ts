@@ -43,7 +43,7 @@ export async function loadStateUse({ store, catalogue }: Deps, loaded: PreparedR
 /** Whether a later run may start from the same state as this one, so that either of them may store the next state. */
 async function competesForNextState(deps: Deps, loaded: PreparedRun, outcome: Outcome): Promise<boolean> {
   const policy = policyOfRun(deps.catalogue, loaded)
-  if (policy.state === 'last_write' || loaded.run.isReleased || ruleOf(policy, outcome.reports).stateStoredAt === 'signed') return false
+  if (policy.state === 'last_write' || loaded.run.letsNextStart || ruleOf(policy, outcome.reports).stateStoredAt === 'signed') return false
   return (await loadStateUse(deps, loaded, outcome)) !== 'reserved'
 }
 

@@ -115,5 +115,6 @@ async function storeAccountProblem(
   const account = await deps.store.substrateAccount(key)
   if (account && account.problem !== problem) await deps.store.saveSubstrateAccount({ ...account, problem })
   const runs = new Set<Hex>(waiting.map(({ run }) => run))
-  for (const run of runs) await advanceRun(deps, { run, from: ['settling'], reason: problem ?? '' })
+  for (const run of runs)
+    await advanceRun(deps, { run, from: ['settling'], waitsFor: problem === null ? null : 'relayer', reason: problem ?? '' })
 }

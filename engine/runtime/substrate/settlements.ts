@@ -22,7 +22,7 @@ export interface Execution {
 async function change(deps: RuntimeDeps, row: SettlementRecord, to: Omit<SettlementChange, 'slot' | 'from'>, events: NewRunEvent[]) {
   const hasEnded = to.status !== 'broadcast' && to.status !== 'included'
   const settlement = { ...to, slot: row.slot, from: [row.status] }
-  const effect = hasEnded ? { wakeMs: deps.clock.nowMs() } : { reason: '' }
+  const effect = hasEnded ? { wakeMs: deps.clock.nowMs() } : { waitsFor: null, reason: '' }
   await advanceRun(deps, { run: row.run, from: ['settling'], settlement, events, ...effect })
 }
 

@@ -14,15 +14,15 @@ export async function setDelayReason(deps: RuntimeDeps, run: Hex, { message, rem
   const reasons = storedReasons(deps)
   const reason = joinSentences([message, remedy])
   if (reasons.get(run) === reason) return
-  await advanceRun(deps, { run, from: ['settling'], reason }).catch(() => false)
+  await advanceRun(deps, { run, from: ['settling'], waitsFor: 'relayer', reason }).catch(() => false)
   reasons.set(run, reason)
 }
 
 /** Returns the fields that clear a reason stored by `setDelayReason`, to be merged into the run’s next change. Empty if no reason was stored. */
-export function clearDelayReason(deps: RuntimeDeps, run: Hex): Pick<RunChange, 'reason'> {
+export function clearDelayReason(deps: RuntimeDeps, run: Hex): Pick<RunChange, 'waitsFor' | 'reason'> {
   if (storedReasons(deps).get(run) === undefined) return {}
   storedReasons(deps).delete(run)
-  return { reason: '' }
+  return { waitsFor: null, reason: '' }
 }
 
 const stalledFault = (message: string): Fault =>

@@ -12,7 +12,7 @@ const reason = 'Its owner cancelled it.'
  */
 export async function cancelRun(deps: VaultDeps, owner: Hex, id: Hex): Promise<void> {
   const { store, clock } = deps
-  const { deploymentId, prepared, reason: note } = await loadOwnedRun(deps, owner, id)
+  const { deploymentId, prepared, note } = await loadOwnedRun(deps, owner, id)
   const atMs = clock.nowMs()
   const why = [reason, prepared?.note ?? note].filter(Boolean).join(' ')
   const done = await store.advance({

@@ -52,13 +52,14 @@ export async function resendEffect(
     })
   const reopens =
     run.endedMs !== null && (holdsReports || endCode === 'effect_failed' || run.status === 'settled' || run.status === 'skipped')
+  const waitsFor = isWriteRow(version.bundle, { step }) ? 'write_result' : 'effect_attempt'
   const isChanged = await store.advance({
     run: id,
     from: [run.status],
     atMs,
     wakeMs: atMs,
     resendEffect: step,
-    ...(reopens ? { to: 'settling', reason: '', endedMs: null, ...(holdsReports ? {} : { retryingSinceMs: atMs }) } : {}),
+    ...(reopens ? { to: 'settling', reason: '', endedMs: null, ...(holdsReports ? {} : { waitsFor, retryingSinceMs: atMs }) } : {}),
     events: [{ type: 'effect.resent', data: { node: step } }, ...(reopens ? [{ type: 'run.reopened' as const, data: { slots: [] } }] : [])],
   })
   if (!isChanged) throw nothingToResend()

@@ -41,6 +41,7 @@ export async function resendReports(deps: Pick<CaseDeps, 'store' | 'clock'>, own
     run: id,
     from: INCOMPLETE_STATUSES,
     to: 'settling',
+    waitsFor: 'relayer',
     endedMs: null,
     wakeMs: atMs,
     atMs,

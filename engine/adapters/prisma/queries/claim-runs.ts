@@ -49,7 +49,7 @@ export async function joinEngines(databaseUrl: string, idleTimeoutMs?: number): 
       toRelease = []
       const query = {
         name: 'take_runs',
-        text: `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb)`,
+        text: `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb) run`,
         values: [limit, nowMs, [...held], JSON.stringify(released)],
         types: bigints,
       }

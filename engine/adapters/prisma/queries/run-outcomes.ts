@@ -29,10 +29,10 @@ export const LAST_READ = Prisma.sql`(select jsonb_build_object(
  * A queued run that has ended counts for as long as it has an open item, because its owner may dismiss the loss.
  */
 const SUSPECT_RUNS = Prisma.sql`select * from (
-    select id, number, version, created_ms, ended_ms, turn, reason from run
+    select id, number, version, created_ms, ended_ms, turn, waits_for from run
       where deployment_id = d.id and status = 'settling' and mined_seq is distinct from last_seq
     union all select newest.* from unnest(array['failed', 'partly_settled']) as wanted(status) cross join lateral (
-      select id, number, version, created_ms, ended_ms, turn, reason from run where deployment_id = d.id and status = wanted.status
+      select id, number, version, created_ms, ended_ms, turn, waits_for from run where deployment_id = d.id and status = wanted.status
         and created_ms >= v.created_ms order by created_ms desc limit ${MAX_ENDED_RUNS}) newest
       where turn is null or (select true from open_item where run_id = newest.id and closed_ms is null limit 1)) suspect
   where version = d.version`
@@ -76,7 +76,8 @@ const PREVIOUS_RUN = Prisma.sql`(select max(previous.created_ms)
 export const MISSING_WRITES = Prisma.sql`(with undelivered as materialized (${UNDELIVERED}), written as materialized (${NEWEST_DELIVERIES})
   select coalesce(jsonb_agg(jsonb_build_object('runId', u.id, 'slot', u.slot, 'dueMs', u.created_ms, 'lostMs', u.lost_ms,
       'startedMs', coalesce((select max(at_ms) from event where run_id = u.id and type = 'committee.ready' and u.turn is not null), u.created_ms),
-      'hasReason', u.reason <> '', 'hasEnded', u.ended_ms is not null, 'isOvertaken', coalesce(w.number > u.number, false),
+      'hasReason', u.waits_for is not null or u.ended_ms is not null,
+      'hasEnded', u.ended_ms is not null, 'isOvertaken', coalesce(w.number > u.number, false),
       'idleMs', ${FIRST_IDLE}, 'previousRunMs', ${PREVIOUS_RUN},
       'deliveredSlots', array(select slot from settlement where run_id = u.id and delivered)) order by u.number, u.slot), '[]')
   from undelivered u left join written w using (slot) where (w.created_ms > u.lost_ms) is not true)`

@@ -46,7 +46,7 @@ export async function updateChainCursorForVersion(tx: Transaction, change: Chang
     await tx.$executeRaw`insert into sighting (deployment_id, key, name, position, input, until_ms)
       select s.deployment_id, regexp_replace(s.key, ':v[0-9]+$', '') || ${`:v${version?.n}`}, s.name, s.position, r.input, s.until_ms
       from run r join sighting s on s.deployment_id = r.deployment_id and s.key = r.trigger_key
-      where r.deployment_id = ${id} and r.status in ('due', 'observing') and not r.released on conflict do nothing`
+      where r.deployment_id = ${id} and r.status in ('due', 'observing') and r.waits_for is distinct from 'owner' on conflict do nothing`
     return
   }
   await reportSkipped(tx, change, await dropSightings(tx, id), 'a new version changed the trigger')
@@ -73,9 +73,8 @@ async function cancelWaitingRuns(tx: Transaction, { id, atMs }: Change, beforeMs
   return droppedSchema.parse(
     await tx.$queryRaw`with waiting as materialized (
         select r.id, r.trigger_key, r.input from run r
-        where r.deployment_id = ${id} and r.ended_ms is null and r.status in ('due', 'observing') and r.turn is not null
-          and not r.released and r.act is null
-          and jsonb_typeof(r.input #> '{block,number}') = 'number' and r.input->>'kind' is not null
+        where r.deployment_id = ${id} and r.ended_ms is null and r.status in ('due', 'observing') and r.kind in ('event', 'block')
+          and r.waits_for is distinct from 'owner'
           and not exists (select 1 from sighting s where s.deployment_id = ${id} and s.key = r.trigger_key and s.until_ms >= ${beforeMs})
         order by r.id collate "C")
       select trigger_key as key, input #> '{block,number}' as block, input->>'kind' as kind from waiting

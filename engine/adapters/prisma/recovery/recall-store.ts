@@ -86,11 +86,12 @@ export const createRecallStore = (db: Database): RecallStore => ({
   },
   async queueWatermark(id, untilMs, restoredMs) {
     // A failed message or event does not count, because repeating from its time would run all later ones again.
+    // A pending effect blocks no later run, but counts, because nodes keep only calls.
     const rows = await db.$queryRaw`with unfinished as (
         (select due_ms, input from run where deployment_id = ${id} and status = 'due' and turn is not null and act is null order by created_ms limit 1)
         union all
         select due_ms, input from run r where deployment_id = ${id} and status in ('observing', 'attesting', 'settling') and act is null
-          and (turn = 'active' or (turn = 'passed' and not released) or exists (select from effect where run_id = r.id and status = 'pending')))
+          and ((turn is not null and blocks_later_runs(r)) or exists (select from effect where run_id = r.id and status = 'pending')))
       select least(${untilMs}::bigint, case when c.deployment_id is null
         then least((select min(due_ms) from unfinished), (select min(r.due_ms) from open_item o join run r on r.id = o.run_id
           where o.deployment_id = d.id and o.closed_ms is null and o.key = ${MESSAGES_LOST}))
@@ -103,8 +104,8 @@ export const createRecallStore = (db: Database): RecallStore => ({
   },
   async failedMessageTimes(id, beforeMs, limit) {
     const rows = await db.$queryRaw`select r.due_ms::float8 as ms from open_item o join run r on r.id = o.run_id
-      where o.deployment_id = ${id} and o.closed_ms is null and o.slot = -1 and r.act is null and r.turn is not null and r.due_ms < ${beforeMs}
-      order by o.run_number limit ${limit}`
+      where o.deployment_id = ${id} and o.closed_ms is null and o.kind = 'trigger' and r.act is null and r.turn is not null and r.due_ms < ${beforeMs}
+      group by o.run_number, r.due_ms order by o.run_number limit ${limit}`
     return timesSchema.parse(rows).map(({ ms }) => ms)
   },
 })

@@ -142,7 +142,7 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
       }),
     pick: (limit, nowMs, skip, charges) =>
       serialize(async (connection) => {
-        const text = `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb) where pg_advisory_unlock(${RUN_LOCK})`
+        const text = `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb) run where pg_advisory_unlock(${RUN_LOCK})`
         // A session can take its own lock again, so `take_runs` would not notice the runs that this engine is working on.
         const held = [...new Set([...skip, ...connection.lockedRuns])]
         // Without the run’s id, `take_runs` only records the time and unlocks nothing.

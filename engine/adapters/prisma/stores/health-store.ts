@@ -170,7 +170,7 @@ const OPEN_RUNS = Prisma.sql`select phase, id as "runId", created_ms as "created
         when (select bool_or(status = 'included') and bool_and(status in ('included', 'final')) from settlement where run_id = run.id)
         then 'finality' else 'settling' end as phase
     from run where deployment_id = d.id and ended_ms is null and (turn is null or status <> 'due')
-      and not (status = 'observing' and released and not starts_with(trigger_key, 'retry/')) order by phase, number) r`
+      and waits_for is distinct from 'owner' order by phase, number) r`
 
 /** The first entries of deployment `d`’s queue, and its first open items. Each follows an index, and stops at `MAX_COUNTED` rows. */
 const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'oldestMs', min(created_ms)) from (

@@ -23,7 +23,8 @@ test('waiting retries block no scheduled run, and a retry never signs at the sam
     return rows[0].outcome === 'busy' ? undefined : run.run
   }
 
-  const retry = await create('retry/1', { queue: 'ordered', reason: 'The run waits until the chain responds.' })
+  const retry = await create('retry/1', { queue: 'ordered' })
+  await store.advance({ run: retry, from: ['due'], waitsFor: 'precondition', atMs: 1 })
   await create('retry/2', { queue: 'ordered' })
   const scheduled = await create('cron/1', { exclusive: true })
   expect(scheduled).toBeDefined()

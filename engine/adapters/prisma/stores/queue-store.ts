@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { FeedMessage, NewRun, RunRecord } from '../../../interfaces'
+import type { FeedMessage, NewRun, RunChange, RunRecord } from '../../../interfaces'
 import type { NeighbourTimes } from '../../../protocol/attest/report-time'
 import type { Database } from '../client'
 import { toHex } from '../rows'
@@ -12,7 +12,7 @@ type RunPlace = Pick<RunRecord, 'deploymentId' | 'number'>
 export interface QueueStore {
   /** Gives the turn to the first waiting run of each deployment that has no active one. Claiming runs does this by itself. */
   advanceQueues(nowMs: number): Promise<void>
-  /** Whether a scheduled or manual run that started first has neither ended nor been released, and may still store its state. */
+  /** Whether a scheduled or manual run that started first still blocks later runs, and may yet store its state. */
   hasUnqueuedRunBefore(run: RunPlace): Promise<boolean>
   /**
    * Ends the wait of a retry, so that it blocks new scheduled and manual runs. Returns false if such a run was created during the wait and
@@ -51,17 +51,20 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
     await sql.ask('advance_queues', 'select advance_queues($1)::text', [nowMs])
   },
   async hasUnqueuedRunBefore({ deploymentId, number }) {
-    const text = `select 1 from run where deployment_id = $1 and ended_ms is null and retrying_since_ms is null and turn is null
-      and not released and (number + 0 < $2 or status in ('observing', 'attesting')) limit 1`
+    // Queued runs are ordered by their turns. A newer run has started first if it did so while this one was waiting.
+    const text = `select 1 from run where deployment_id = $1 and blocks_later_runs(run) and turn is null
+      and (number + 0 < $2 or status in ('observing', 'attesting')) limit 1`
     return (await sql.ask('unqueued_run', text, [deploymentId, number])).length > 0
   },
   startRetry: (deployment, run) =>
     db.$transaction(async (tx) => {
       // `create_run` takes this lock too.
       await tx.$executeRaw`select from deployment where id = ${deployment} for update`
-      const updated = await tx.$executeRaw`update run set reason = '' where id = ${run} and status = 'due' and not exists (
-        select from run where deployment_id = ${deployment} and turn is null and status in ('due', 'observing', 'attesting'))`
-      return updated > 0
+      const change: Omit<RunChange, 'atMs'> = { run, from: ['due'], waitsFor: null, reason: '' }
+      // A settling run has signed, so the retry finds a conflict with it by itself.
+      const [row] = await tx.$queryRaw<{ done: boolean }[]>`select advance_run(${JSON.stringify(change)}::jsonb) as done where not exists (
+        select from run where deployment_id = ${deployment} and blocks_later_runs(run) and turn is null and status <> 'settling')`
+      return row?.done ?? false
     }),
   async unminedSettlements(deployment, chains) {
     const [row] = await sql.ask<{ count: number; sinceMs: bigint | null }>(

@@ -69,7 +69,7 @@ export interface RunStore {
   lastUndeliveredRun(deployment: Hex, sinceRun: Hex | null): Promise<Hex | null>
   /** Whether a newer run of the same deployment has signed this slot. A retry does not count, because it repeats an older call. */
   hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number, version?: number): Promise<boolean>
-  /** Whether a newer run of the same deployment has neither been attested nor ended yet. */
+  /** Whether a newer run of the same deployment blocks later runs, and has not been attested yet. */
   hasNewerRunInProgress(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
   /** Makes every run with the status `settling` claimable, so that engines check its settlements again. */
   wakeSettling(atMs: number): Promise<void>
@@ -117,15 +117,13 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     },
     orderOf: ({ run }) => run,
   })
+  async function readRuns(ids: readonly Hex[]) {
+    const rows = await sql.ask<Run>('runs', `select ${RUN_COLUMNS} from run where id = any($1)`, [ids])
+    const found = new Map(rows.map((row) => [row.id, toRun(row)]))
+    return ids.map((id) => found.get(id) ?? null)
+  }
   // `groupCommit` batches reads here: runs that are requested concurrently are loaded with one query.
-  const run = groupCommit<Hex, RunRecord | null>({
-    async write(ids) {
-      const rows = await sql.ask<Run>('runs', `select ${RUN_COLUMNS} from run where id = any($1)`, [ids])
-      const found = new Map(rows.map((row) => [row.id, toRun(row)]))
-      return ids.map((id) => found.get(id) ?? null)
-    },
-    orderOf: (id) => id,
-  })
+  const run = groupCommit<Hex, RunRecord | null>({ write: readRuns, orderOf: (id) => id })
   /** A run’s observations are either all in rows or all packed. */
   const orPacked = async <Row>(run: Hex, rows: Row[]) => (rows.length > 0 ? rows : (await readPacked(db, run)).observations)
   return {
@@ -138,8 +136,9 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         // scanned.
         orderBy: deployment ? [{ number: 'desc' }] : [{ createdMs: 'desc' }, { number: 'desc' }],
         take: limit,
+        select: { id: true },
       })
-      return rows.map(toRun)
+      return (await readRuns(rows.map(({ id }) => toHex(id)))).filter((found) => found !== null)
     },
     async wakeSettling(atMs) {
       // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
@@ -274,8 +273,9 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       return rows.length > 0
     },
     async hasNewerRunInProgress({ deploymentId, number }) {
-      const where = { deploymentId, number: { gt: number }, released: false, status: { in: ['due', 'observing', 'attesting'] } }
-      return (await db.run.findFirst({ where, select: { number: true } })) !== null
+      // A settling run has signed, so it is already known which state it started from.
+      const text = `select 1 from run where deployment_id = $1 and number + 0 > $2 and blocks_later_runs(run) and status <> 'settling' limit 1`
+      return (await sql.ask('newer_run_in_progress', text, [deploymentId, number])).length > 0
     },
     async state(deployment, version) {
       const newest = version ?? (await newestState(db, deployment))

@@ -9,8 +9,8 @@ import type { NewRunEvent } from '../../../protocol/record/events'
 import type { RuntimeDeps } from '../../deps'
 import { advanceRun } from '../../runs/advance'
 import type { AttestedRun } from '../../runs/load'
-import { itemsOfEffect } from '../../runs/open-items'
 import { outcomeOf } from '../../runs/outcome'
+import { itemsOfEffects } from '../../runs/results/effect-items'
 import { loadSlotResults } from '../../runs/results/slot-results'
 import { stepsAfter } from '../../runs/results/write-results'
 import { decideWrite } from './decide-write'
@@ -50,8 +50,7 @@ export async function checkAwaitedWrite(
   else if (found?.code === 'write_result_unknown') change = giveUpOn([{ step: node, fault: found }])
   else if (nowMs > expiryMs + MAX_RESULT_WAIT_MS) change = giveUpOn([{ step: node, fault: stillUndecided(found) }])
   else return nowMs + Math.ceil(Math.min(Math.max((nowMs - expiryMs + terms.validityMs) / POLL_BACKOFF, MIN_POLL_MS), MAX_POLL_MS))
-  const failed = change.effects.find(({ status }) => status === 'failed')
-  await advanceRun(deps, { run: run.id, from, ...change, ...(failed && itemsOfEffect(run, { ...failed, dependsOnWrite: true })) })
+  await advanceRun(deps, { run: run.id, from, ...change, ...itemsOfEffects(loaded, change.effects) })
   return null
 }
 

@@ -64,7 +64,7 @@ const settle = (id) =>
       await driveRun(deps, await deps.store.run(id))
       watchers.kick(CHAIN)
       const [run, [settlement]] = await Promise.all([deps.store.run(id), deps.store.settlements(id)])
-      if (run.endedMs === null && !(run.isReleased && settlement?.txHash)) throw new Error(`${run.status}: ${run.reason}`)
+      if (run.endedMs === null && !(run.letsNextStart && settlement?.txHash)) throw new Error(`${run.status}: ${run.reason}`)
       return run
     },
     { timeout: 40_000, interval: 200 },
