@@ -24,7 +24,7 @@ export const listLostSettings = (recovered: readonly { existsHere: boolean }[]):
 
 /** Says from when senders must repeat after a recovery or a restore. */
 export const describeLostMessages = (sinceMs: number): string =>
-  `Queued messages were lost. Senders must repeat every message that was accepted at or after ${new Date(sinceMs).toISOString()}.`
+  `Queued messages may have been lost. Senders must repeat every message that was accepted at or after ${new Date(sinceMs).toISOString()}.`
 
 /** What an owner must know before senders repeat their messages. */
 export const REPEAT_REMEDY =

@@ -79,10 +79,16 @@ export const queueCodes: CodeGroup = {
       remedy: 'Look up the events on the chain, handle them in another way if they matter, then dismiss the open item.',
     },
     messages_lost: {
-      title: 'Queued messages were lost',
+      title: 'Queued messages may have been lost',
       cause:
         'The deployment was recovered or restored. Messages that were accepted but had not run were stored only by the former installation.',
       remedy: 'Have senders repeat their messages from the time that the open item names, and then dismiss it.',
+    },
+    runs_lost: {
+      title: 'A restore may have lost runs',
+      cause:
+        'The backup lacks later runs, with the values that you entered and the messages that were still to be sent. A run that is repeated may send its messages again.',
+      remedy: 'Check what the receivers got since the time that the open item names, repeat only what is missing, and then dismiss it.',
     },
     call_recovered: {
       title: 'A call was recovered from the nodes',

@@ -12,7 +12,7 @@ const recoveredCallSchema = z.object({ call: keptCallSchema, isCounted: z.boolea
 export type RecoveredCall = z.output<typeof recoveredCallSchema>
 
 const dueRecallSchema = z.object({ id: hex, version: z.int(), requests: z.int(), isRestored: z.boolean() })
-/** A deployment whose nodes may have signed runs that this database lacks. */
+/** A transferred or restored deployment, which may have had runs that this database lacks. */
 export type DueRecall = z.output<typeof dueRecallSchema>
 
 type Slot = { run: Hex; slot: number }
@@ -50,7 +50,7 @@ export const createRecallStore = (db: Database): RecallStore => ({
   dueRecalls: async (restoredMs) =>
     z.array(dueRecallSchema).parse(
       await db.$queryRaw`select id, version, recalls_due as requests, coalesce(recalled_ms, created_ms) < ${restoredMs} as "isRestored"
-        from deployment where founders is not null and status <> 'closed' and (recalls_due > 0 or coalesce(recalled_ms, created_ms) < ${restoredMs})`,
+        from deployment where status <> 'closed' and (recalls_due > 0 or coalesce(recalled_ms, created_ms) < ${restoredMs})`,
     ),
   async finishRecall({ id, requests }, atMs) {
     await db.$executeRaw`update deployment set recalled_ms = ${atMs},

@@ -12,14 +12,15 @@ import type { RuntimeDeps } from '../../deps'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import { policyOfVersion } from '../../runs/policy'
 import { catchUpState } from '../catch-up'
-import { describeFailedMessages, lostMessagesRun, lostSinceMs, restoredMsOf } from '../watermark'
+import { restoreItemRun } from '../restore-item'
+import { describeFailedMessages, lostSinceMs, restoredMsOf } from '../watermark'
 import { collectCalls } from './collect-calls'
 
 const COMPARE_REMEDY = 'Compare what was due in that time with what your contract has received, and then dismiss this item.'
 
 /**
  * Stores the calls that a deployment’s nodes have signed, for `checkRecoveredCalls`, and opens items for what the nodes cannot tell. While
- * that fails, an open item says so. It is idempotent.
+ * that fails, an open item says so. Simulated workers are restored with the database, so they have nothing to add. It is idempotent.
  */
 export async function recallCalls(deps: RuntimeDeps, due: DueRecall): Promise<void> {
   const { store, clock, catalogue } = deps
@@ -28,25 +29,26 @@ export async function recallCalls(deps: RuntimeDeps, due: DueRecall): Promise<vo
   const targets = policy.writes.filter(({ isFeed }) => !isFeed)
   const hasLostMessages = due.isRestored && Boolean(triggerOf(loaded.bundle.content, catalogue)?.delivery)
   const finish = () => store.finishRecall(due, Math.max(clock.nowMs(), restoredMsOf(deps)))
-  if (!operatorsOf(loaded.terms) || (targets.length === 0 && !hasLostMessages)) return finish()
-
+  const backupMs = deps.gaps?.at(-1)?.fromMs ?? 0
   const loss = `${(await store.transferOf(due.id))?.transfer?.act.move ?? 0}/${restoredMsOf(deps)}`
   const place = (name: string) => ({ deployment: due.id, version: due.version, name: `recovered/${name}/${loss}`, atMs: clock.nowMs() })
   const openItem = (name: string, reason: string, remedy: string) =>
     store.recordRun(lostWorkRun(place(name), { code: 'state_recovered', reason, remedy }))
+  async function openRestoreItem(queue?: { sinceMs: number; failures: string }) {
+    const run = due.isRestored && restoreItemRun(place('messages'), loaded.bundle.content, catalogue, { backupMs, ...(queue && { queue }) })
+    if (run) await store.recordRun(run)
+  }
+  if (!operatorsOf(loaded.terms) || (targets.length === 0 && !hasLostMessages)) return openRestoreItem().then(finish)
+
   try {
     // The state comes first: the run that was in flight may become part of it, and the nodes that confirm this then keep its calls.
     if (policy.state !== 'none') await catchUpState(deps, loaded)
     const { run: newestWriter } = await store.state(due.id)
     const { calls, stateWriters, sinceMs, copies } = await collectCalls(deps, loaded)
-    const backupMs = deps.gaps?.at(-1)?.fromMs ?? 0
     const knownUntilMs = ((await store.deployment(due.id))?.createdMs ?? 0) <= backupMs ? backupMs : 0
     await saveCalls(deps, loaded, calls, new Set([newestWriter, ...stateWriters]), knownUntilMs)
-    if (hasLostMessages) {
-      const { f } = quorumOfTerms(loaded.terms)
-      const lostMs = lostSinceMs(copies, f, loaded.version.signedAct)
-      await store.recordRun(lostMessagesRun(place('messages'), Math.max(lostMs, backupMs), describeFailedMessages(copies, f)))
-    }
+    const { f } = quorumOfTerms(loaded.terms)
+    await openRestoreItem({ sinceMs: lostSinceMs(copies, f, loaded.version.signedAct), failures: describeFailedMessages(copies, f) })
     const unknown = describeUnknownCalls(targets, sinceMs > knownUntilMs ? Math.min(sinceMs, clock.nowMs()) : null)
     if (unknown && policy.state !== 'guard') await openItem('unknown', unknown, COMPARE_REMEDY)
   } catch (error) {

@@ -1,0 +1,41 @@
+import type { NewRun } from '../../interfaces'
+import { lostWorkRun } from '../../protocol/record/lost-work'
+import { triggerOf } from '../../protocol/schedule/due'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
+import { lostMessagesRun } from './watermark'
+
+/** What is known about the time that a restore has lost. */
+interface Loss {
+  backupMs: number
+  /** What nodes know about a webhook’s messages: from when they may be unfinished, and which earlier ones had failed. */
+  queue?: { sinceMs: number; failures: string }
+}
+
+/**
+ * Builds the one open item of a restored deployment that may have accepted work which nothing brings again: a webhook’s messages, the
+ * owner’s runs, or messages that were still to be sent. Returns undefined for any other deployment, such as a scheduled feed.
+ */
+export function restoreItemRun(
+  place: Parameters<typeof lostWorkRun>[0],
+  content: BundleContent,
+  catalogue: Catalogue,
+  { backupMs, queue }: Loss,
+): NewRun | undefined {
+  const trigger = triggerOf(content, catalogue)
+  const since = `since the backup of ${new Date(backupMs).toISOString()}`
+  const sends = content.plan.steps.some((step) => step.kind === 'effect' && !findBrick(catalogue, step.brick, step.version)?.effect?.answer)
+  const unsent = sends && `Runs ${since} may not have sent their messages or uploads, and those that were sent may be sent again.`
+  if (trigger?.delivery) return lostMessagesRun(place, Math.max(queue?.sinceMs ?? 0, backupMs), join(queue?.failures, unsent))
+
+  const isManual = trigger && !trigger.watch && trigger.next(backupMs) === null
+  const hasOwnerRuns = Boolean(trigger?.form || (isManual && content.settlements.some(({ feed }) => !feed)))
+  if (!hasOwnerRuns && !sends) return undefined
+  return lostWorkRun(place, {
+    code: 'runs_lost',
+    reason: join('The installation was restored.', hasOwnerRuns && `Runs that you started ${since} may not have been carried out.`, unsent),
+    remedy: 'Check what the receivers got in that time, repeat only what is missing, and then dismiss this item.',
+  })
+}
+
+const join = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ')
