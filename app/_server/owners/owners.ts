@@ -7,6 +7,6 @@ export const getOwner = ({ params: { key } }: RouteCall<typeof routes.getOwner>)
 
 /** Reads an owner’s account. An unknown owner is shown with the starting balance. */
 export async function readOwner(key: `0x${string}`): Promise<OwnerAccount> {
-  const { balancePha, lockedPha, nextNonce } = await installation().owner(key)
-  return { key, balancePha, stakedPha: lockedPha, nextNonce, known: nextNonce > 0, nowMs: Date.now() }
+  const { balancePha, lockedPha, nextNonce, isKnown } = await installation().owner(key)
+  return { key, balancePha, stakedPha: lockedPha, nextNonce, known: isKnown, nowMs: Date.now() }
 }

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { type RestoreRecord, type ReviewSection, restoreRecordSchema } from '../../../protocol/health/restore'
 import type { Query } from './query'
+import { skipLostNonces } from './skip-nonces'
 
 const MAX_NAMES = 500
 
@@ -72,9 +73,10 @@ export async function listRestoreReview(query: Query): Promise<ReviewSection[]> 
 
 /** Marks a database as restored. Sessions and invitations end, because any of them may have been ended or used after the backup. */
 export async function markRestored(query: Query, record: RestoreRecord): Promise<void> {
+  const firstNonce = await skipLostNonces(query, record)
   await query('alter table instance add column if not exists restore jsonb')
   await query('alter table instance alter column restore type jsonb using null')
-  await query('update instance set restore = $1::jsonb', [JSON.stringify(record)])
+  await query('update instance set restore = $1::jsonb', [JSON.stringify({ ...record, firstNonce })])
   if (await hasTable(query, 'pass'))
     await query(`update pass set ended_ms = $1 where ended_ms is null and kind in ('session', 'invitation')`, [record.restoredMs])
 }

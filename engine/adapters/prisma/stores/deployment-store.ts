@@ -14,6 +14,7 @@ import { createNewestActReader } from '../queries/newest-act'
 import { createReleases, type Releases } from '../queries/releases'
 import { createRunStarts, type RunStarts } from '../queries/start-runs'
 import { toDeployment, toHex, toVersion } from '../rows'
+import { readFirstNonce } from '../safeguards/skip-nonces'
 import type { Sql } from '../sql'
 
 /** A deployment together with one of its versions. Workers verify both before they run it. */
@@ -31,6 +32,8 @@ export interface OwnerAccount {
   lockedPha: number
   /** The nonce of the owner’s next act. */
   nextNonce: number
+  /** Whether the owner has signed anything that this installation knows of. */
+  isKnown: boolean
 }
 
 /** Stores deployments, owners, epochs and signer sets. */
@@ -139,12 +142,13 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
   const versionRelations = { deployment: { include: { cursor: true } }, bundle: true } as const
   return {
     async owner(owner) {
-      const [row, last, locked] = await Promise.all([
+      const [row, last, locked, firstNonce] = await Promise.all([
         db.owner.findUnique({ where: { key: owner } }),
         db.ownerAct.findFirst({ where: { ownerKey: owner }, select: { nonce: true }, orderBy: { nonce: 'desc' } }),
         db.deployment.aggregate({ where: { ownerKey: owner, status: { not: 'closed' } }, _sum: { stakePha: true } }),
+        readFirstNonce((text) => db.$queryRawUnsafe(text)),
       ])
-      let nextNonce = Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0)
+      let nextNonce = Math.max((last?.nonce ?? -1) + 1, row?.minNonce ?? 0, firstNonce)
       const proposed = await db.proposal.findMany({ where: { ownerKey: owner, nonce: { gt: nextNonce - 1 } }, select: { nonce: true } })
       // Proposed nonces are skipped rather than passed, so a proposal with a high nonce does not make the owner’s next one jump.
       const reserved = new Set(proposed.map(({ nonce }) => nonce))
@@ -154,6 +158,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
         balancePha: row ? Math.max(0, Number(row.balancePha)) : STARTING_BALANCE_PHA,
         lockedPha: Number(locked._sum.stakePha ?? 0),
         nextNonce,
+        isKnown: last !== null || nextNonce > firstNonce,
       }
     },
     async raiseNonce(key, minNonce) {
