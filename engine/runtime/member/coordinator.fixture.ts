@@ -28,9 +28,11 @@ export interface TestCoordinator {
   installation: Installation
   deps: RuntimeDeps
   clock: TestClock
+  /** What the members use for their sources and chain reads. */
+  http: Http
   members: Omit<Workers, 'stop'>
-  /** Returns the same members as after a restart: they remember only what their journal holds. */
-  restart(): Omit<Workers, 'stop'>
+  /** Returns the same members as after a restart: they remember only what their journal holds. `at` selects another copy’s. */
+  restart(at?: Installation['settings']): Omit<Workers, 'stop'>
   /** Starts the member of an operator’s node in this process, or starts it again. `deps.nodes` reaches it until `stopNode`. */
   startNode(operator: TestOperator, change?: Partial<NodeHost>): Nodes
   stopNode(operator: TestOperator): void
@@ -69,11 +71,11 @@ export async function openCoordinator(
   const shared = { chains, substrateChains, homeChain: settings.homeChain, clock, catalogue: catalogueOf(bricks), recover: recoverSigner }
   const cache = createHttpCache(clock.nowMs)
   const journals: Journal[] = []
-  const restart = () => {
-    const journal = createJournal(settings.workersUrl)
+  const restart = ({ workersUrl, phatDir } = settings) => {
+    const journal = createJournal(workersUrl)
     journals.push(journal)
     const mail = createMail({ open: guardedSocket(() => true) })
-    return createMembers({ ...shared, bricksOf: loadBricksOf, vault: openVault(settings.phatDir), http, cache, mail, journal, faults: {} })
+    return createMembers({ ...shared, bricksOf: loadBricksOf, vault: openVault(phatDir), http, cache, mail, journal, faults: {} })
   }
   const members = restart()
   const running = new Map<string, Nodes>()
@@ -116,6 +118,7 @@ export async function openCoordinator(
     installation,
     deps,
     clock,
+    http,
     members,
     restart,
     nodeJournal,

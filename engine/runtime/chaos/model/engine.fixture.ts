@@ -1,5 +1,7 @@
 // The model drives the engine’s own steps one at a time, so that it controls every block, every restart and every restore.
 
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import type { Hex } from 'viem'
 import { vi } from 'vitest'
 import { createEvmChain } from '../../../adapters/evm'
@@ -25,9 +27,21 @@ import { watchNonces } from '../../tx-monitor/pending-transactions'
 import { checkChainForReorg, resumeSettling } from '../../tx-monitor/reorg'
 import { watchFinality } from '../../tx-monitor/watch-finality'
 import { BATCHED, CHAIN, CONFIRMATIONS, VALIDITY_MS } from './chain.fixture'
-import { openModelDatabase } from './database.fixture'
+import { type DatabaseBackup, openModelDatabase } from './database.fixture'
 
 class Crash extends Error {}
+
+function rethrow(error: unknown): void {
+  throw error
+}
+
+/** What `phat backup` saves. `gaps` are those of the restores before it. */
+export interface ModelBackup {
+  atMs: number
+  database: DatabaseBackup
+  keyFile: Buffer
+  gaps: readonly RestoreGap[]
+}
 
 export type ModelEngine = Awaited<ReturnType<typeof openModelEngine>>
 
@@ -35,6 +49,7 @@ export type ModelEngine = Awaited<ReturnType<typeof openModelEngine>>
 export async function openModelEngine(coordinator: TestCoordinator, operators: readonly TestOperator[]) {
   const { clock, installation } = coordinator
   const { phatDir, databaseUrl } = installation.settings
+  const keyPath = path.join(phatDir, 'keys.json')
   const vault = openVault(phatDir)
   const chains = installation.settings.chains.map((one) =>
     one.local ? { ...one, finality: { ...one.finality, confirmations: CONFIRMATIONS } } : one,
@@ -49,7 +64,7 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
   let { workers } = deps
   let api = openApi()
   let gaps: RestoreGap[] = []
-  let backupMs = 0
+  let lastBackup: ModelBackup | undefined
   let writesUntilCrash = Number.POSITIVE_INFINITY
 
   /** Replaces every object that holds a cache. The old store fails from the crash on, as if its process were gone. */
@@ -101,7 +116,7 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
     owner.sign({ ...act, expiryMs: clock.nowMs() + 600_000 })
 
   return {
-    ...{ clock, store, database, drive, monitor, sign, instance: vault.instance },
+    ...{ clock, store, database, drive, monitor, pollNodes, sign, instance: vault.instance },
     api: () => api,
     deps: () => deps,
     /** Each subject has its own owner, because one owner’s test PHA would not cover all the stakes. */
@@ -124,13 +139,13 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
     },
     /**
      * Lets the transaction monitor take one turn, and the dispatcher claim runs up to `claims` times. With `crashAfterWrites`, the engine
-     * dies meanwhile and starts again. Returns whether that interrupted it.
+     * dies meanwhile and starts again. Returns whether that interrupted it. `onError` gets any other error, and by default throws it.
      */
-    async run(claims = 1, crashAfterWrites = Number.POSITIVE_INFINITY): Promise<boolean> {
+    async run(claims = 1, crashAfterWrites = Number.POSITIVE_INFINITY, onError = rethrow): Promise<boolean> {
       await pollNodes()
       writesUntilCrash = crashAfterWrites
       const unlessCrashed = (error: unknown) => {
-        if (writesUntilCrash > 0) throw error
+        if (writesUntilCrash > 0) onError(error)
       }
       await monitor().catch(unlessCrashed)
       // Real time passes while runs are driven. Claiming as of one instant keeps a slow machine from polling more often.
@@ -147,19 +162,21 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
       if (crashAfterWrites !== Number.POSITIVE_INFINITY) await restart()
       return hasCrashed
     },
-    async backUp() {
-      backupMs = clock.nowMs()
-      await database.backUp()
+    async backUp(): Promise<ModelBackup> {
+      lastBackup = { atMs: clock.nowMs(), database: await database.backUp(), keyFile: readFileSync(keyPath), gaps }
+      return lastBackup
     },
-    /** Stops the installation, and starts it from the last backup. The chain and the nodes keep what has happened since. */
-    async restore() {
+    /** Stops the installation, and starts it from a backup. The chain and the nodes keep what has happened since. */
+    async restore(backup = lastBackup) {
+      if (!backup) throw new Error('No backup has been made.')
       await api.close()
-      await database.restore()
-      const gap = { fromMs: backupMs, toMs: clock.nowMs(), terms: {} }
+      const gap = { fromMs: backup.atMs, toMs: clock.nowMs(), terms: backup.database.terms }
+      await database.restore(backup.database, gap)
+      writeFileSync(keyPath, backup.keyFile)
       recordRestore(phatDir, gap)
       closeRestoreGap(phatDir, gap.toMs)
-      gaps = [...gaps, gap]
-      workers = { ...workers, ...coordinator.restart() }
+      gaps = [...backup.gaps, gap]
+      workers = { ...workers, ...coordinator.restart(installation.settings) }
       api = openApi()
       await restart()
     },

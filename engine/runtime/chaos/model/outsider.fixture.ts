@@ -22,7 +22,7 @@ export interface OutsiderMove {
 }
 
 /** The calls that anyone can make with a signed report. */
-interface PublicCalls {
+export interface PublicCalls {
   run: Hex
   anchor: Hex
   settle: Hex
@@ -53,12 +53,12 @@ export function createOutsider(engine: ModelEngine, chain: ModelChain) {
   }
 
   /** Returns a deployment’s signed reports, newest first. */
-  async function collect({ deployment }: Target): Promise<PublicCalls[]> {
+  async function collect({ deployment }: Pick<Target, 'deployment'>): Promise<PublicCalls[]> {
     const known = collected.get(deployment) ?? new Map<string, PublicCalls[]>()
     collected.set(deployment, known)
     for (const run of (await store.runs({ deployment, limit: 1_000 })).toReversed()) {
       // A run can be signed a second time after a restore.
-      const key = `${run.id}/${engine.deps().gaps?.length}`
+      const key = `${run.id}/${engine.deps().gaps?.at(-1)?.toMs}`
       if (run.prepared && !known.get(key)?.length) known.set(key, await publicCalls(run))
     }
     return [...known.values()].flat().reverse()
