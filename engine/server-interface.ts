@@ -87,6 +87,8 @@ export interface Engine
   registrars(): Promise<Hex[]>
   /** Returns the version of a deployment’s newest state, which new terms may name as `stateFrom`. */
   newestStateVersion(deployment: Hex): Promise<number>
+  /** Whether a deployment’s state is still that of simulated workers, which new terms may keep with `carriesState`. */
+  hasStateToCarry(deployment: Hex): Promise<boolean>
   /** Handles a poll or an answer of an operator’s node. */
   serveNode: NodeEndpoint['serve']
   deploy(request: DeployRequest): Promise<{ deployment: Hex; version: number }>

@@ -42,7 +42,7 @@ import { alertCases } from './runtime/use-cases/alerts'
 import { answerOf, awaitEffects, awaitedWriteOf } from './runtime/use-cases/await-answer'
 import { budgetCases } from './runtime/use-cases/budgets'
 import { cancelRun } from './runtime/use-cases/cancel'
-import { newestStateVersion } from './runtime/use-cases/checks/check-contracts'
+import { hasStateToCarry, newestStateVersion } from './runtime/use-cases/checks/check-contracts'
 import { loadUpgradeBase } from './runtime/use-cases/checks/check-key-change'
 import { checkPrivateHosts } from './runtime/use-cases/checks/check-reach'
 import { readNodeLoads } from './runtime/use-cases/checks/node-load'
@@ -174,6 +174,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
       await store.close()
     },
     registrars: () => store.registrars(),
+    hasStateToCarry: (id) => hasStateToCarry(cases, id),
     newestStateVersion: (id) => newestStateVersion(cases, id),
     serveNode: nodeEndpoint.serve,
     deploy: (request) => deploy(deployDeps, request),

@@ -19,6 +19,8 @@ export const quoteRequestSchema = z.object({
   /** As in the terms. Without it, an upgrade keeps those seals of the running version that its workflow still uses. */
   sealed: deploymentTermsSchema.shape.sealed,
   approvers: deploymentTermsSchema.shape.approvers,
+  /** Quotes an upgrade with this term if it applies and all named nodes support it. The reply says whether it does. */
+  carriesState: deploymentTermsSchema.shape.carriesState,
   /** What will read the feeds, which are then checked for it. An upgrade defaults to its deployment’s consumer. */
   consumer: consumerSchema.optional(),
   owner: ownerKeySchema.optional(),
@@ -223,6 +225,8 @@ export const quoteSchema = z.object({
   operators: z.array(namedOperatorSchema.extend({ isNamed: z.boolean(), lacks: z.array(z.string()) })),
   /** For a second-generation upgrade: the version of the newest state, which the terms may name as `stateFrom`. */
   stateVersion: z.int().nullable(),
+  /** Present if the request offered this term and the quote assumes it. Sign it to keep the state in the change to operators. */
+  carriesState: deploymentTermsSchema.shape.carriesState,
   /** The version’s seals, if it has any. Take only their names from here, and sign the entries of the running version’s signed terms. */
   sealed: deploymentTermsSchema.shape.sealed,
   permissions: permissionsSchema,

@@ -33,6 +33,8 @@ export interface DeploymentRecallTask
   calls?: { before?: RecordRank }
   /** Asks for the node’s signature of an expired call instead of the state. */
   countersign?: KeptCall
+  /** Asks for the node’s signature of the state that simulated workers have left. `signedAct` has the term `carriesState`. */
+  carry?: Pick<StateProof, 'version' | 'values'> & { signedAct: SignedAct }
   worker: { address: Hex }
 }
 
@@ -72,7 +74,7 @@ export interface RecallResult {
   deployments: RecalledDeployment[]
   /** The `after` of the next page, or null on the last page. */
   next: Hex | null
-  /** The answers to `calls` and `countersign`. Nodes before 0.4.0 ignore both. */
+  /** The answers to `calls`, and to `countersign` or `carry`. A node ignores a request that is newer than its version. */
   callPage?: CallPage
   countersignature?: Hex | null
 }

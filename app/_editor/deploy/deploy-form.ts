@@ -9,6 +9,7 @@ import {
   type Generation,
   type Graph,
   generationOf,
+  lastingTermsOf,
   maxStakePha,
   newFeedsOn,
   type Operator,
@@ -242,7 +243,7 @@ export function approversOfForm(form: DeployForm, context: FormContext): ReadApp
  */
 function keptTerms(running: DeploymentTerms | undefined) {
   if (!running) return {}
-  const { bundleId, targets, chains, committee, stakePha, validityMs, stateFrom, approvers, sealed, ...kept } = running
+  const { bundleId, targets, chains, committee, stakePha, validityMs, approvers, sealed, ...kept } = lastingTermsOf(running)
   return kept
 }
 
@@ -279,14 +280,13 @@ export function readTerms(
     validityMs,
     ...(approvers && { approvers }),
   }
-  if (form.state === 'keep' || !mayRewindState(form, context.running)) return { ok: true, terms }
+  if (form.state === 'keep' || !mayRewindState(context.running)) return { ok: true, terms }
   const stateFrom = form.state === 'empty' ? 0 : stateVersion
   return typeof stateFrom === 'number' ? { ok: true, terms: { ...terms, stateFrom } } : { ok: false, missing: deployTexts.quoting }
 }
 
-/** Only an upgrade on anchor generation 2 can roll the state back. A changeover from simulated workers to operators empties it anyway. */
-export const mayRewindState = (form: DeployForm, running: DeploymentTerms | undefined): boolean =>
-  running !== undefined && generationOf(running) === 2 && !isChangeover(form, running)
+/** Only an upgrade on anchor generation 2 can roll the state back. */
+export const mayRewindState = (running: DeploymentTerms | undefined): boolean => running !== undefined && generationOf(running) === 2
 
 /** The percentage of worker time that a stake gets under contention, given the total stake of the other running deployments. */
 export const shareOf = (stakePha: number, othersPha: number): number => (100 * stakePha) / (stakePha + othersPha)

@@ -140,11 +140,14 @@ it('carries every term over to an upgrade except stateFrom', () => {
   expect(termsOf(draft({ state: 'empty' }, { running }))).toEqual({ ...kept, stateFrom: 0 })
 })
 
-it('names no stateFrom in a changeover', () => {
-  expect(termsOf(draft({ state: 'newest', runBy: 'operators', operators }, { running: runningTerms }))).toEqual({
-    ...runningTerms,
-    committee: { operators },
-  })
+it('carries the state in a changeover, unless the owner empties it or operators already have it', () => {
+  const [form, quote] = [{ runBy: 'operators' as const, operators }, { carriesState: true as const }]
+  const onOperators = { ...runningTerms, committee: { operators } }
+  expect(termsOf(draft(form, { running: runningTerms, quote }))).toEqual({ ...onOperators, carriesState: true })
+  expect(termsOf(draft({ ...form, state: 'empty' }, { running: runningTerms, quote }))).toEqual({ ...onOperators, stateFrom: 0 })
+  expect(termsOf(draft(form, { running: runningTerms }))).toEqual(onOperators)
+  expect(termsOf(draft(form, { running: onOperators, quote }))).toEqual(onOperators)
+  expect(termsOf(draft(form, { running: { ...onOperators, carriesState: true } }))).toEqual(onOperators)
 })
 
 it('does not upgrade a deployment with an enclave policy, and shows the command that does', () => {

@@ -10,6 +10,7 @@ import {
   deploymentIdOf,
   type Graph,
   generationOf,
+  mayCarryState,
   type Operator,
   operatorsOf,
   quorumOf,
@@ -71,13 +72,14 @@ export function draftAct({ graph, form, chains, quote, hasQuoteFailed, account, 
   if (unready) return { ok: false, missing: unready }
   // Anyone can encrypt to the nodes, so a seal in the quote could be the installation’s own. The quote only says which names are still used.
   const sealed = upgrade?.terms.sealed?.filter(({ name }) => quote.sealed?.some((seal) => seal.name === name)) ?? []
+  const carriesState = operators && mayCarryState(upgrade?.terms, form.state) && quote.carriesState
   const common = {
     text: { version: generation === 2 ? (3 as const) : (2 as const), name: deployedName(graph), address: account.address },
     instance: quote.instance,
     owner: account.owner,
     nonce: owner.nextNonce,
     expiryMs: Math.max(expiryOfAct({ action: 'upgrade' }, upgrade?.terms.approvers, owner.nowMs), renewedMs),
-    terms: { ...terms, ...(sealed.length > 0 && { sealed }) },
+    terms: { ...terms, ...(sealed.length > 0 && { sealed }), ...(carriesState && { carriesState }) },
   }
   if (upgrade) {
     const base = { ...upgrade.history, earlierActs: quote.earlierActs ?? [] }

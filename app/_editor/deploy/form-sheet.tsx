@@ -203,7 +203,7 @@ export function FormSheet(props: FormSheetProps) {
           {quote?.change && (
             <ChangeSection
               change={quote.change}
-              edits={[...edits, ...listTermChanges(quote.change.terms, form, offered)]}
+              edits={[...edits, ...listTermChanges(quote.change.terms, form, offered, quote.carriesState)]}
               chains={chains}
             />
           )}

@@ -67,6 +67,10 @@ export const operatorTexts = {
     newest: (version: number) => `Yes, to version ${version}, the newest here`,
     empty: 'Yes, to the empty state',
     when: 'Members refuse a state that is older than one that they have seen. Let it go back only if runs are refused after a restore from a backup.',
-    changes: { newest: 'State: may go back to this installation’s newest version', empty: 'State: starts again from empty' },
+    changes: {
+      carried: 'State: taken over by the operators. You cannot change back to simulated workers.',
+      newest: 'State: may go back to this installation’s newest version',
+      empty: 'State: starts again from empty',
+    },
   },
 } as const

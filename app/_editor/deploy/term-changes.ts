@@ -21,7 +21,12 @@ import { deployTexts as texts } from './texts'
 type Row = readonly [name: string, before: string, after: string]
 
 /** Lists the deployment terms that the form changes. Changed targets are listed with the permissions. */
-export function listTermChanges(running: DeploymentTerms, form: DeployForm, chains: readonly OfferedChain[]): Change[] {
+export function listTermChanges(
+  running: DeploymentTerms,
+  form: DeployForm,
+  chains: readonly OfferedChain[],
+  carriesState = false,
+): Change[] {
   const { committee, stakePha, validityMs } = running
   const hasWorkers = form.runBy === 'workers'
   const changesOver = isChangeover(form, running)
@@ -35,7 +40,7 @@ export function listTermChanges(running: DeploymentTerms, form: DeployForm, chai
     [texts.stake, formatCount(stakePha), formatCount(readStake(form.stake) ?? stakePha)],
     ...chainRows(running, form, chains),
   ]
-  const state = changesOver ? 'empty' : mayRewindState(form, running) ? form.state : 'keep'
+  const state = carriesState ? 'carried' : changesOver ? 'empty' : mayRewindState(running) ? form.state : 'keep'
   return [
     ...rows
       .filter(([, before, after]) => before !== after)

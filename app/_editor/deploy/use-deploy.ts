@@ -10,7 +10,7 @@ import type { Proposal } from '@/app/_schemas'
 import { toast } from '@/app/_ui/overlays/toast'
 import { bricks } from '@/bricks'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
-import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf } from '@/engine/core'
+import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf, mayCarryState } from '@/engine/core'
 import { placeOfConsumer } from './advanced/fold'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
@@ -125,6 +125,7 @@ export function useDeploy(
           ...(account ? { owner: account.owner } : {}),
           ...(upgrade ? { deployment: upgrade.id } : {}),
           ...(hasSubstrateTarget(destinations.terms.targets) ? { validityMs: form.validityMinutes * 60_000 } : {}),
+          ...(mayCarryState(upgrade?.terms, form.state) && { carriesState: true as const }),
           calls,
           consumer,
         }
@@ -145,7 +146,7 @@ export function useDeploy(
   // A changed preselection changes the request, so signing waits for the quote with the new addresses.
   const cheaper = quote?.costs.flatMap(({ chain, choices }) => (choices?.isGroupCheaper ? chain : [])) ?? []
   if (stage.phase !== 'signing' && cheaper.join() !== cheaperAsGroup.join()) setCheaperAsGroup(cheaper)
-  const rewindsState = form.state !== 'keep' && mayRewindState(form, upgrade?.terms)
+  const rewindsState = form.state !== 'keep' && mayRewindState(upgrade?.terms)
   const named = { ...graph, name }
   // A workflow that draws from a real beacon refuses manual runs, and with approvers a manual run would have to wait for them.
   const isScheduledOnly =
@@ -250,6 +251,7 @@ export function useDeploy(
       ...(request.chains && { chains: request.chains }),
       committee: request.committee,
       validityMs: form.validityMinutes * 60_000,
+      ...(quote?.carriesState && { carriesState: quote.carriesState }),
       ...(rewindsState && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
     },
     /** Undefined while the targets or the committee are incomplete. */

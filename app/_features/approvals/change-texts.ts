@@ -6,6 +6,8 @@ export const changeTexts = {
   approver: (address: string, sign: string) => `Approver ${sign}: ${address}`,
   operator: (address: string, sign: string) => `Operator ${sign === 'changed' ? 'renamed' : sign}: ${address}`,
   changeover: 'Named operators replace the simulated workers, and the state starts again from empty.',
+  changeoverWithState: 'Named operators replace the simulated workers.',
+  carriesState: 'The operators take over the state from the installation, which they cannot verify.',
   stateFrom: (version: unknown) =>
     `The state ${version === 0 ? 'starts again from empty' : `goes back to version ${version}`}, so earlier actions may be repeated.`,
   seal: (name: string, sign: string) =>

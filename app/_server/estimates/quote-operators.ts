@@ -1,6 +1,6 @@
 import type { Quote } from '@/app/_schemas'
-import { type BundleContent, type OwnerKey, operatorsOf } from '@/engine/core'
-import { findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
+import { type BundleContent, findBrick, type OwnerKey, operatorsOf } from '@/engine/core'
+import { CARRIED_STATE, findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { recoveryWarnings, runtimeWarnings, withPresence } from '../deployments/operator-views'
 import { requestLimitWarnings } from '../deployments/warnings/request-limit-warnings'
@@ -43,4 +43,16 @@ export async function quoteOperators(
       ...(await runtimeWarnings(content, terms)),
     ],
   }
+}
+
+/**
+ * Whether the named operators can take over a deployment’s state from simulated workers. One older node rules that out, because it could
+ * not read the terms, and the committee would tolerate one fault less.
+ */
+export async function canCarryState(deployment: OwnerKey, { plan }: BundleContent, terms: QuotedTerms): Promise<boolean> {
+  const named = operatorsOf(terms)?.map(({ address }) => address)
+  const isStateful = plan.steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.stateful)
+  if (!named || !isStateful || !(await installation().hasStateToCarry(deployment))) return false
+  const nodes = (await installation().listOperators()).flatMap(({ address, about }) => (about && named.includes(address) ? about : []))
+  return nodes.every(({ features }) => features?.includes(CARRIED_STATE.name))
 }

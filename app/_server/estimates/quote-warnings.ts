@@ -53,7 +53,7 @@ export function webhookLimitWarnings(
 }
 
 /** Warns about a committee of named operators. `isChangeover`: simulated workers run the current version. */
-export function operatorWarnings(operators: Quote['operators'], isChangeover: boolean): Warning[] {
+export function operatorWarnings(operators: Quote['operators'], isChangeover: boolean, carriesState = false): Warning[] {
   const named = operators.filter(({ isNamed }) => isNamed)
   const { n, f } = quorumOf(named.length)
   const warnings = named.flatMap(({ name, lacks, isOnline }): Warning[] => {
@@ -75,8 +75,12 @@ export function operatorWarnings(operators: Quote['operators'], isChangeover: bo
   if (isChangeover)
     warnings.push({
       code: 'changeover_final',
-      message: 'Changing to operators empties the workflow’s state, and cannot be undone.',
-      remedy: 'Check that the workflow is safe with an empty state: earlier actions may be repeated.',
+      message: carriesState
+        ? 'Changing to operators keeps the workflow’s state, and cannot be undone.'
+        : 'Changing to operators empties the workflow’s state, and cannot be undone.',
+      remedy: carriesState
+        ? 'Deal with the open items first, because operators cannot sign a call of simulated workers again.'
+        : 'Check that the workflow is safe with an empty state: earlier actions may be repeated. Keeping it needs version 0.5.0 or later on all nodes and for deploying.',
     })
   return warnings
 }

@@ -45,7 +45,7 @@ import { loadOf, scheduleOf } from './estimate'
 import { feeCapWarnings } from './fee-cap-warnings'
 import { feedWarnings } from './feed-warnings'
 import { forkWarnings } from './fork-warnings'
-import { quoteOperators } from './quote-operators'
+import { canCarryState, quoteOperators } from './quote-operators'
 import { quotePruning } from './quote-pruning'
 import { quoteSecrets } from './quote-secrets'
 import { quoteTiming } from './quote-timing'
@@ -65,7 +65,7 @@ const PRICE_MS = 1_500
  * `target_no_feed`.
  */
 export async function quote(
-  { body: { graph, owner: key, deployment, calls = {}, validityMs, consumer, ...requested } }: RouteCall<typeof routes.quote>,
+  { body: { graph, owner: key, deployment, calls = {}, validityMs, consumer, carriesState, ...requested } }: RouteCall<typeof routes.quote>,
   request: Request,
 ): Promise<Quote> {
   const { id: bundleId, content } = bundleToDeploy(graph)
@@ -79,7 +79,8 @@ export async function quote(
   await checkQuotedTerms(content, requested, running?.terms)
   const replacesOwner = before !== null && owner !== null && owner.key !== before.act.owner
   const seals = await quoteSeals(content, requested, running?.terms, { deploymentId: deployment, replacesOwner })
-  const terms = { ...requested, ...seals }
+  const carried = carriesState && deployment && (await canCarryState(deployment, content, requested)) ? { carriesState } : {}
+  const terms = { ...requested, ...seals, ...carried }
   const unsupported = await checkQuotedAnswer(content, terms, running ?? undefined)
   const generation = generationOf(terms)
   const named = operatorsOf(terms)
@@ -169,6 +170,7 @@ export async function quote(
     operators,
     stateVersion,
     ...seals,
+    ...carried,
     ...(base && { earlierActs: [...base.earlierActs] }),
     permissions: content.permissions,
     settlements: content.settlements,
@@ -236,7 +238,7 @@ export async function quote(
       ...(await approverKeyWarnings(terms, running?.terms.approvers, request)),
       ...nodes.warnings,
       ...unprotectedSealWarnings(terms, running?.terms),
-      ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms)) : []),
+      ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms), terms.carriesState) : []),
     ],
   }
 }

@@ -39,8 +39,16 @@ export async function startRehearsal({ id, deployment, signed: { act } }: Propos
   const { compiled } = compile(graph, catalogue, { deploying: true })
   if (!compiled || makeBundle(compiled).id !== act.terms.bundleId)
     return save(id, { reason: 'The proposal keeps the running bundle, which this release no longer compiles from the workflow.' })
-  const { targets, committee, validityMs, chains, stateFrom } = act.terms
-  const body = { graph, targets, committee, validityMs, ...(chains && { chains }), ...(stateFrom !== undefined && { stateFrom }) }
+  const { targets, committee, validityMs, chains, stateFrom, carriesState } = act.terms
+  const body = {
+    graph,
+    targets,
+    committee,
+    validityMs,
+    ...(chains && { chains }),
+    ...(stateFrom !== undefined && { stateFrom }),
+    ...(carriesState && { carriesState }),
+  }
   await save(id, { startedMs: Date.now() })
   void runJob({ name: 'rehearsal', deployment, body }, { lane: 'rehearsal' })
     .then(async (reply) => save(id, { rehearsal: rehearsalSchema.parse(await reply.json()) }))

@@ -2,7 +2,16 @@ import { runEndSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { chainDefaultOf } from '@/bricks/kit/chains/chain-finality'
 import { hexSchema } from '@/bricks/kit/chains/hex'
-import { generationOf, MAX_RECORDING_BYTES, REHEARSED_RUNS, type Rehearsal, readBundle, rehearsalSchema, rehearse } from '@/engine/core'
+import {
+  generationOf,
+  lastingTermsOf,
+  MAX_RECORDING_BYTES,
+  REHEARSED_RUNS,
+  type Rehearsal,
+  readBundle,
+  rehearsalSchema,
+  rehearse,
+} from '@/engine/core'
 import { resolveTargets } from '@/engine/server'
 import { bundleToDeploy } from '../bundles/compile'
 import { catalogue } from '../catalogue'
@@ -20,7 +29,7 @@ export async function performRehearsal({ deployment, body: { graph, ...given } }
   const db = database()
   const engine = installation()
   const { n, text, act } = newestVersionOf(await findDeployment(db, deployment))
-  const { stateFrom: _, ...currentTerms } = act.terms
+  const currentTerms = lastingTermsOf(act.terms)
   const { targets = currentTerms.targets, committee = currentTerms.committee, validityMs = currentTerms.validityMs, ...optional } = given
   const terms = { ...currentTerms, ...optional, targets, committee, validityMs }
   if (generationOf(terms) !== generationOf(currentTerms))

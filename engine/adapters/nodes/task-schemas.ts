@@ -160,6 +160,7 @@ const recallTask: z.ZodType<RecallTask> = z.union([
     failedMs,
     calls: z.object({ before: rankSchema.exactOptional() }).exactOptional(),
     countersign: keptCallSchema.exactOptional(),
+    carry: memberTask.shape.state.pick({ version: true, values: true }).extend({ signedAct: memberTask.shape.signedAct }).exactOptional(),
     worker: z.object({ address }),
   }),
 ])

@@ -3,7 +3,7 @@ import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentTerms, TermsAct } from '../../protocol/deploy/act'
 import { changesMoreThanOwner } from '../../protocol/deploy/approvers/check-replacement'
 import { HARMS, type Harm, isSevere } from '../../protocol/deploy/harm'
-import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { dropsSimulatedState, quorumOfTerms } from '../../protocol/deploy/terms'
 import { feedAttributeKey } from '../../protocol/polkadot/feed-value'
 import { movableFeedAddress } from '../../protocol/settle/second-generation'
 import type { BundleContent } from '../../workflow/bundle/bundle'
@@ -92,7 +92,7 @@ const feedResolver =
   }
 
 function stateResetOf({ was, now: { terms } }: SignedVersions): StateReset | undefined {
-  if (operatorsOf(terms) && !operatorsOf(was.terms)) return 'changeover'
+  if (dropsSimulatedState(was.terms, terms)) return 'changeover'
   return terms.stateFrom === undefined ? undefined : terms.stateFrom === 0 ? 'empty' : 'earlier'
 }
 

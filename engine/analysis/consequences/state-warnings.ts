@@ -1,5 +1,5 @@
 import type { DeploymentTerms } from '../../protocol/deploy/act'
-import { operatorsOf } from '../../protocol/deploy/terms'
+import { dropsSimulatedState } from '../../protocol/deploy/terms'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { findBrick } from '../../workflow/compile/resolve'
 import { type DiscardedState, listDiscardedState, type VersionSteps, withAllWrites } from '../../workflow/upgrade/discarded-state'
@@ -11,7 +11,7 @@ const DEDUPLICATION: readonly DiscardedState['cause'][] = ['deduplication', 'job
 /** A version of a deployment, signed or not. */
 interface StatefulVersion {
   content: Pick<BundleContent, 'plan' | 'types' | 'settlements'>
-  terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'stateFrom'>
+  terms: Pick<DeploymentTerms, 'targets' | 'committee' | 'stateFrom' | 'carriesState'>
 }
 
 /**
@@ -22,7 +22,7 @@ interface StatefulVersion {
 export function stateWarnings(next: StatefulVersion, running: StatefulVersion | undefined): VersionWarning[] {
   if (!running) return []
   const { stateFrom } = next.terms
-  const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
+  const isChangeover = dropsSimulatedState(running.terms, next.terms)
   const list = (stepsOf: (version: StatefulVersion) => VersionSteps) =>
     listDiscardedState(stepsOf(running), stepsOf(next), catalogue, { isChangeover }).filter(({ cause }) =>
       cause === 'code' ? stateFrom !== 0 : DEDUPLICATION.includes(cause) || stateFrom === undefined,
@@ -98,7 +98,7 @@ function explain(discarded: DiscardedState, checkSource: string): [change: strin
     case 'changeover':
       return [
         'loses its state in the change to operators',
-        `Operators cannot verify the state of simulated workers, so first ${checkSource}.`,
+        `To keep it, use version 0.5.0 or later on all nodes and for deploying, or else ${checkSource}.`,
       ]
     case 'keys':
       return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${checkSource}.`]

@@ -177,7 +177,7 @@ export const consequenceTexts = {
     changeover: {
       result: 'The workflow forgets all earlier runs, so counters restart and calls or payments may be repeated.',
       cause: 'Changing to operators empties the state, and cannot be undone.',
-      remedy: 'Check that the workflow is safe with an empty state.',
+      remedy: 'Check that the workflow is safe with an empty state. Keeping it needs version 0.5.0 or later on all nodes.',
     },
     rewound: (isEmpty: boolean) => ({
       result: `The workflow ${isEmpty ? 'forgets all earlier runs, so counters restart' : 'may forget its latest runs, so counters may go back'} and calls or payments may be repeated.`,

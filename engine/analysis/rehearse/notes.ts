@@ -1,4 +1,4 @@
-import { operatorsOf } from '../../protocol/deploy/terms'
+import { dropsSimulatedState } from '../../protocol/deploy/terms'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { statefulSteps, stepsUsingState } from './carry-over'
@@ -55,7 +55,7 @@ export interface Remarks {
 export function listNotes(running: Version, next: Version, remarks: readonly Remarks[], total: number, catalogue: Catalogue): Note[] {
   const caveats = remarks.flatMap((run) => run.caveats)
   const lowered = remarks.map((run) => run.lowerLimits).filter(({ length }) => length > 0)
-  const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
+  const isChangeover = dropsSimulatedState(running.terms, next.terms)
   const resetsState = statefulSteps(next.bundle, catalogue).length > 0 && (isChangeover || next.terms.stateFrom !== undefined)
   return [
     ...when<Note>(!hasSameTrigger(running.bundle, next.bundle), {

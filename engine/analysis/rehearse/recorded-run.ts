@@ -44,5 +44,5 @@ export interface RecordedRun {
 /** A version of a deployment. */
 export interface Version {
   bundle: Bundle
-  terms: Pick<DeploymentTerms, 'committee' | 'validityMs' | 'stateFrom'>
+  terms: Pick<DeploymentTerms, 'committee' | 'validityMs' | 'stateFrom' | 'carriesState'>
 }

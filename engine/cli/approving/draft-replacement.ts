@@ -4,7 +4,7 @@ import { authorize, verifyKeyChanges } from '../../protocol/deploy/approvers/aut
 import { type UpgradeBase, upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { approversOf, isKeyChange, pinOf } from '../../protocol/deploy/approvers/key-changes'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
-import { operatorsOf } from '../../protocol/deploy/terms'
+import { lastingTermsOf, operatorsOf } from '../../protocol/deploy/terms'
 import { isKeptBy } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
 import type { Signer } from '../deploying/read-key'
@@ -31,7 +31,7 @@ export function draftReplacement(
       'If you still have the owner’s key, add approvers first with “phat deploy --approver”.',
     )
   if (act.owner === owner) throw unfitFault('This key already owns the deployment.', 'To replace it, give the new key with --key-file.')
-  const { stateFrom: _, ...terms } = { ...(base.terms ?? act.terms), approvers }
+  const terms = { ...lastingTermsOf(base.terms ?? act.terms), approvers }
   const common = { text: { ...act.text, address }, instance, owner, expiryMs, deployment: deploymentOf(act) }
   return ownerActSchema.parse({ action: 'upgrade', ...common, terms, ...upgradeFieldsOf(base, { owner, nextNonce }, terms) })
 }

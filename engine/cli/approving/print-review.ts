@@ -103,6 +103,7 @@ export function listWarnings({ act, differences, lacksRunningBundle }: Review): 
     [changes('terms.chains'), 'A chain’s settings are changed. Its controller can move the feeds without the approvers.'],
     [changes('terms.sealed'), 'A sealed secret is changed. You cannot see its value, so confirm its hash with the owner.'],
     [changes('terms.enclave'), 'What the nodes must prove about their hardware and program is changed.'],
+    [changes('terms.carriesState'), 'The operators take over the state from the installation, which they cannot verify.'],
     [changes('terms.stateFrom'), 'The state is reset, so the workflow may repeat what it has done.'],
   ]
   return warnings.flatMap(([applies, text]) => (applies ? [text] : []))

@@ -233,6 +233,35 @@ test('--set fills parameters, and --name gives one file a second deployment', as
   expect(await deploy('--name', 'Six')).toMatchObject({ code: 3, fault: { code: 'deployment_ambiguous' } })
 })
 
+test('naming operators keeps the state, unless a node is too old or the owner empties it', async () => {
+  const [{ name, address }] = testOperators('Bea')
+  const store = createStore(installation.settings.databaseUrl, { connections: 1 })
+  onTestFinished(() => store.close())
+  graph = { ...payoutGraph({ nodes: { tick: ['manual'] } }), name: graph.name }
+  const { id } = (await deploy('--target', `pay=eip155:31337/0x${'11'.repeat(20)}`)).deployment
+  const newestAct = async () => (await client.getDeployment({ params: { id } })).versions[0].signed.act
+  const onNode = (...args: string[]) => phat(...deployArgs().slice(0, 4), '--operator', `${name}=${address}`, '--json', ...args)
+  const bricks = Object.fromEntries(graph.nodes.map(({ brick, version }) => [brick, [version]]))
+  await store.saveOperator({ name, address, source: 'added' }, 1)
+  const connect = (features: string[]) => {
+    const about = { program: 'test', bricks, chains: ['eip155:31337'], secrets: [], owners: [signer.owner], features }
+    return store.recordPoll({ address, about, signedMs: features.length, atMs: Date.now(), maxGapMs: 0, isFirst: true })
+  }
+
+  await connect(['queues'])
+  expect(await onNode()).toMatchObject({ code: 3, fault: { code: 'state_discarded', remedy: expect.stringContaining('0.5.0') } })
+  expect(await onNode('--discard-state', '--dry-run')).toMatchObject({ code: 0, text: expect.not.stringContaining('taken over') })
+  await connect(['queues', 'carried-state'])
+  expect(await onNode('--state-from', 'empty', '--dry-run')).toMatchObject({ code: 0, text: expect.not.stringContaining('taken over') })
+  expect(await onNode()).toMatchObject({ code: 0, action: 'upgrade', text: expect.stringContaining('taken over') })
+  expect(await newestAct()).toHaveProperty('terms.carriesState', true)
+  expect(await onNode()).toMatchObject({ action: 'none' })
+  expect(await onNode('--stake', '7')).toMatchObject({ action: 'upgrade' })
+  expect(await newestAct()).not.toHaveProperty('terms.carriesState')
+  await phat('deployments', 'close', id, '--key-file', keyFile)
+  await store.deleteOperator(address)
+})
+
 test('an upgrade that discards state before a call needs --carry-state or --discard-state', async () => {
   const { name } = graph
   const deployAs = (id: string, ...args: string[]) => {

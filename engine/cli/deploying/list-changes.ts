@@ -101,7 +101,7 @@ function settingEntries(subject: string, value: unknown, isInSource = false): Ve
 /** Returns the `subject` of the change that shows a seal’s hash. */
 export const sealSubject = ({ name }: { name: string }): string => `seal of ${name}`
 
-/** `stateFrom` is left out: it applies once, so a version that had it equals one without. */
+/** `stateFrom` and `carriesState` are left out: they apply once, so a version that had them equals one without. */
 function termsOf(terms: DeploymentTerms): Record<string, string> {
   const { committee } = terms
   const chains = Object.entries(terms.chains ?? {}).flatMap(([chain, { controller, keepsAll, group, deliveryMultiplier }]) => [

@@ -4,7 +4,7 @@ import { checkApprovers } from '../../protocol/deploy/approvers/check-approvers'
 import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import type { OwnerKey } from '../../protocol/deploy/owner-key'
-import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
+import { generationOf, mayCarryState, operatorsOf } from '../../protocol/deploy/terms'
 import { maxStakePha } from '../../protocol/schedule/stake'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Client, ReplyOf } from '../../sdk/client'
@@ -88,7 +88,9 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 
   const { bundleId, stakePha, enclave: _, ...quoted } = built
-  const quote = await client.quote({ body: { graph, ...quoted, owner, ...(deployment && { deployment: deployment.id }) } })
+  const rewind = choices.stateFrom === undefined ? 'keep' : choices.stateFrom === 0 ? 'empty' : 'newest'
+  const offered = mayCarryState(running?.terms, rewind) && { carriesState: true as const }
+  const quote = await client.quote({ body: { graph, ...quoted, ...offered, owner, ...(deployment && { deployment: deployment.id }) } })
   if (quote.bundleId !== bundleId)
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
       remedy: 'Use the same version of phat-bricks as the installation.',
@@ -99,7 +101,8 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
       remedy: `Pass --stake ${freePha} or less, or get a stake back with “phat deployments close”.`,
     })
   const stateFrom = resolveStateFrom(choices, quote.stateVersion)
-  const terms = stateFrom === undefined ? built : { ...built, stateFrom }
+  const terms = { ...built, ...(quote.carriesState && offered), ...(stateFrom !== undefined && { stateFrom }) }
+  if (terms.carriesState) changes.push({ kind: 'term', subject: 'state', before: null, after: 'taken over from the simulated workers' })
   if (stateFrom !== undefined)
     changes.push({ kind: 'term', subject: 'state', before: null, after: stateFrom === 0 ? 'empty' : `back to version ${stateFrom}` })
   const isSecondGeneration = generationOf(terms) === 2

@@ -108,6 +108,8 @@ export const deploymentTermsSchema = z.strictObject({
   chains: z.record(targetSchema.shape.chain, chainTermsSchema).exactOptional(),
   /** Lets the workflow’s state go back to this version once, for example after a restore. 0 is the empty state. */
   stateFrom: z.int().min(0).max(2_000_000_000).exactOptional(),
+  /** Lets the named operators take over the state that simulated workers have left, once. Without it, they start from the empty state. */
+  carriesState: z.literal(true).exactOptional(),
   approvers: approversSchema.exactOptional(),
   enclave: enclavePolicySchema.exactOptional(),
   sealed: z

@@ -51,6 +51,8 @@ function checkSecondGeneration(act: TermsAct) {
   checkChainTerms(terms.chains)
   checkApprovers(act)
   checkEnclaveTerms(terms)
+  if (terms.carriesState && (act.action === 'deploy' || !operatorsOf(terms) || terms.stateFrom === 0))
+    throw actUnfitFault('Only an upgrade that names operators and keeps the state can carry it over.', 'Remove terms.carriesState.')
   if (act.action !== 'deploy') return
   if (terms.stateFrom !== undefined) throw actUnfitFault('A new deployment has no state to go back to.', 'Remove terms.stateFrom.')
   if (!act.founders)

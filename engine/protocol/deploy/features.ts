@@ -54,6 +54,13 @@ export const EVENT_RETRIES: Feature = {
 /** The owner’s `release` act. */
 export const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
 
+/** Operators take over the state of simulated workers. */
+export const CARRIED_STATE: Feature = {
+  name: 'carried-state',
+  title: 'state from simulated workers',
+  inTerms: ({ carriesState }) => carriesState !== undefined,
+}
+
 /** With an entry here, nodes report a feature, deploying checks that they have it, and evidence names it. */
 export const FEATURES: readonly Feature[] = [
   FEED_GROUPS,
@@ -75,6 +82,7 @@ export const FEATURES: readonly Feature[] = [
   LEDGER_SIGNATURES,
   EVENT_RETRIES,
   RELEASES,
+  CARRIED_STATE,
   { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },
 ]
 

@@ -30,3 +30,19 @@ export const termsHash = (terms: DeploymentTerms): `0x${string}` =>
 
 /** Returns the nonce that a run’s outcome commits to: that of its act in the second generation, and none in the first. */
 export const termsNonceOf = (act: OwnerAct): number | undefined => ('terms' in act && generationOf(act.terms) === 2 ? act.nonce : undefined)
+
+/** Returns terms without those that apply once, which the next version must not inherit. */
+export const lastingTermsOf = ({ stateFrom: _, carriesState: __, ...terms }: DeploymentTerms): DeploymentTerms => terms
+
+/** Whether an upgrade replaces simulated workers with operators who start from the empty state. */
+export const dropsSimulatedState = (
+  running: Pick<DeploymentTerms, 'committee'>,
+  next: Pick<DeploymentTerms, 'committee' | 'carriesState'>,
+): boolean => operatorsOf(next) !== undefined && !operatorsOf(running) && !next.carriesState
+
+/**
+ * Whether a client offers to sign `carriesState`. The term lets the installation choose the state of operators who have none, so a quote
+ * alone must not add it. `rewind` is the owner’s choice of `stateFrom`.
+ */
+export const mayCarryState = (running: DeploymentTerms | undefined, rewind: 'keep' | 'newest' | 'empty'): boolean =>
+  running !== undefined && rewind !== 'empty' && (!operatorsOf(running) || running.carriesState === true || rewind === 'newest')

@@ -153,6 +153,8 @@ test.each([
 
 test.each([
   ['text version 3 on a pause', { ...upgrade, action: 'pause', terms: undefined }, 'not for pause'],
+  ['carriesState on a deployment', withTerms({ carriesState: true }, deploy), 'can carry it over'],
+  ['carriesState with the empty state', withTerms({ carriesState: true, stateFrom: 0 }), 'can carry it over'],
   ['stateFrom on a deployment', withTerms({ stateFrom: 0 }, deploy), 'no state to go back to'],
   ['terms for a chain that is no target', withTerms({ chains: { ...chains, 'eip155:1': chains['eip155:1287'] } }), 'and no other'],
   [
@@ -236,6 +238,7 @@ test('the text of an upgrade never changes, in whichever order its bricks and ch
 
 const fourOperators = withTerms({ committee: { operators: [...'1234'].map((digit) => ({ name: digit, address: address(digit) })) } })
 test.each([
+  ['State: taken over from the simulated workers', withTerms({ carriesState: true })],
   ['State: starts again from empty', withTerms({ stateFrom: 0 })],
   [
     'Nobody can move its router',

@@ -44,6 +44,7 @@ export function thirdText(act: TermsAct, { name, address }: ActText): string {
     ...committeeLines(terms),
     ...(act.action === 'deploy' ? ['Founders, who register the first committee:', ...(act.founders ?? [])] : []),
     ...stateLines(terms.stateFrom),
+    ...(terms.carriesState ? ['State: taken over from the simulated workers'] : []),
     ...enclaveLines(terms.enclave),
     ...sealLines(terms.sealed),
     ...approverLines(terms.approvers),

@@ -13,6 +13,7 @@ import {
 } from '../attest/report-schema'
 import { sealedDrawSchema } from '../committee/epoch-seal'
 import {
+  APPROVER_LIMITS,
   chainTermsSchema,
   committeePolicySchema,
   deploymentActSchema,
@@ -62,7 +63,8 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
 })
 
 // Earlier verifiers refuse a field that they do not know, so formats 1 to 6 have no protections, and formats 1 to 5 no feed group.
-const groupedTerms = deploymentTermsSchema.omit({ approvers: true, enclave: true, sealed: true })
+const protectedTerms = deploymentTermsSchema.omit({ carriesState: true })
+const groupedTerms = protectedTerms.omit({ approvers: true, enclave: true, sealed: true })
 const terms = groupedTerms.extend({
   chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
 })
@@ -233,15 +235,23 @@ const groupedSchema = z.discriminatedUnion('base', [
   }),
 ])
 
+const protectedActs = [
+  deployAct.extend({ terms: protectedTerms }),
+  protectedUpgradeAct.extend({ terms: protectedTerms }),
+  ...otherActs,
+] as const
+const signedProtectedAct = signedActSchema.extend({ act: z.discriminatedUnion('action', protectedActs) })
+const signedProtectedOrRetry = signedActSchema.extend({ act: z.discriminatedUnion('action', [...protectedActs, retryActSchema]) })
+const protectedKeyChanges: typeof keyChangesSchema = z.array(signedProtectedOrRetry).min(1).max(APPROVER_LIMITS.keyChanges)
 const protectedShape = {
   format: z.literal('phat.evidence/7'),
   deployment: groupedShape.deployment.extend({
-    signedAct: signedActSchema.extend({ act: deploymentActSchema }),
+    signedAct: signedProtectedAct,
     /** The key changes up to this version, if the deployment has had approvers. */
-    keyChanges: keyChangesSchema.exactOptional(),
+    keyChanges: protectedKeyChanges.exactOptional(),
   }),
   run: queuedShape.run.extend({
-    act: signedActSchema.extend({ act: z.discriminatedUnion('action', [...deploymentActSchema.options, retryActSchema]) }).nullable(),
+    act: signedProtectedOrRetry.nullable(),
   }),
   /** If the terms have an enclave policy: the quote of each operator that observed or signed, in ascending order of address. */
   enclaves: z.array(evidenceEnclaveSchema).max(31).exactOptional(),
@@ -254,6 +264,10 @@ const protectedSchema = z.discriminatedUnion('base', [groupedOnEvm.extend(protec
 const featuredShape = {
   ...protectedShape,
   format: z.literal('phat.evidence/8'),
+  deployment: protectedShape.deployment.extend({
+    signedAct: signedActSchema.extend({ act: deploymentActSchema }),
+    keyChanges: keyChangesSchema.exactOptional(),
+  }),
   run: protectedShape.run.extend({ act: signedActSchema.nullable(), releases: signedReleasesSchema.exactOptional() }),
   features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
   unsigned: unsignedPartSchema.exactOptional(),

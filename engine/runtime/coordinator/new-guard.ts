@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { operatorsOf } from '../../protocol/deploy/terms'
+import { dropsSimulatedState } from '../../protocol/deploy/terms'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
@@ -16,7 +16,7 @@ const guardsOf = (catalogue: Catalogue, { bundle }: LoadedVersion): string[] =>
 
 /** Whether a Perform once of `next` knows nothing of the calls of `earlier`: it is new or renamed, or the state was reset. */
 function hasNewGuard(catalogue: Catalogue, next: LoadedVersion, earlier: LoadedVersion): boolean {
-  if (next.terms.stateFrom !== undefined || (operatorsOf(next.terms) && !operatorsOf(earlier.terms))) return true
+  if (next.terms.stateFrom !== undefined || dropsSimulatedState(earlier.terms, next.terms)) return true
   return guardsOf(catalogue, next).some((id) => !guardsOf(catalogue, earlier).includes(id))
 }
 

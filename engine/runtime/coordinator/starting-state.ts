@@ -6,6 +6,7 @@ import { RUN_KINDS } from '../../protocol/record/run-status'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
+import { carryState, findPendingCarry } from '../recovery/carry-state'
 import { catchUpState } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
@@ -38,7 +39,11 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes:
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
-  return locateState(loaded, newest, generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null)
+  const writer = generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null
+  const pending = await findPendingCarry(deps, loaded, newest, writer)
+  if (!pending) return locateState(loaded, newest, writer)
+  await carryState(deps, loaded, pending)
+  return startingState(deps, loaded, nodes)
 }
 
 /**

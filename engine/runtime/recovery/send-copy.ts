@@ -9,6 +9,8 @@ import { ciphertextsOfTask, deploymentOfTask, type LoadedVersion, loadVersion } 
 import { policyOfVersion } from '../runs/policy'
 import { locateState, writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
+import { carryState, findPendingCarry } from './carry-state'
+import { catchUpState } from './catch-up'
 import { compareStates, isSameState, termsNonceOfState } from './verify-recalled'
 import { watermarkOfTask } from './watermark'
 
@@ -40,11 +42,17 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
   }
 
   // These are read before the node is asked, so that a run in between cannot make it look behind.
+  const mustCarry = (await loadPendingCarry(deps, loaded)) !== null
   const [state, accounts] = await Promise.all([loadStartingState(deps, loaded), loadAccounts(deps, loaded)])
   let copy = await send({ ...(await ciphertextsOfTask(deps, loaded)), ...(await watermarkOfTask(deps, loaded)) })
   // An upgrade does not say whether the deployment is paused, and the node may have missed the act that does.
   const statusAct = newestAct.act.action === 'upgrade' ? await store.newestStatusAct(id) : null
   if (statusAct && (copy.statusAct?.act.nonce ?? -1) < statusAct.act.nonce) copy = await send({ newestAct: statusAct })
+
+  if (mustCarry) {
+    await carryEarly(deps, loaded)
+    return sendCopy(deps, id, node)
+  }
 
   const lacksState = () => state !== null && !hasState(copy, state, loaded)
   const lacksAccounts = () =>
@@ -55,6 +63,29 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
     throw new Fault('copy_incomplete', `The node lacks the deployment’s ${lacksState() ? 'newest state' : 'Substrate account'}.`, {
       remedy: 'It gets that with the next run. A node of version 0.3.0 or later usually needs no run.',
     })
+}
+
+async function loadPendingCarry(deps: RuntimeDeps, loaded: LoadedVersion) {
+  if (policyOfVersion(deps.catalogue, loaded).state === 'none') return null
+  const newest = await deps.store.state(loaded.deployment.id)
+  return findPendingCarry(deps, loaded, newest, await writerOf(deps, loaded.deployment.id, newest))
+}
+
+/**
+ * Has the operators take over the state before their first run, which may be a month away. Only that run finds out what became of an
+ * undelivered call, and so which state counts.
+ */
+async function carryEarly(deps: RuntimeDeps, loaded: LoadedVersion): Promise<void> {
+  const { store } = deps
+  const { id } = loaded.deployment
+  if ((await hasEarlierRunInProgress(deps, loaded)) || (await store.lastUndeliveredRun(id, (await store.state(id)).run)))
+    throw new Fault('copy_incomplete', 'The node lacks the state of the simulated workers, whose last run may still change it.', {
+      remedy: 'It gets that with the next run at the latest.',
+    })
+  // After a restore, the nodes may have a newer state.
+  await catchUpState(deps, loaded)
+  const pending = await loadPendingCarry(deps, loaded)
+  if (pending) await carryState(deps, loaded, pending)
 }
 
 /** Returns the stored state from which the next run would start, or null if that is empty. */

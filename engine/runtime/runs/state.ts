@@ -126,7 +126,7 @@ export async function writerOf(
 /** Locates the state that a version’s next run starts from: the newest snapshot, which `writer` signed, or the empty state after a reset. */
 export function locateState({ terms, version }: LoadedVersion, newest: StateSnapshot, writer: StateWriter | null): StateLocation {
   if (!writer) return { stateVersion: newest.version }
-  // Nodes cannot verify what simulated workers signed, so the state is also reset when a deployment changes over to operators.
+  // Nodes cannot verify what simulated workers signed, so a state that they have not taken over is reset too.
   const switchesToOperators = operatorsOf(terms) && !writer.hasOperators
   const isReset = switchesToOperators || (terms.stateFrom === 0 && writer.termsNonce < version.signedAct.act.nonce)
   const stateOffset = isReset ? newest.version : writer.stateOffset

@@ -68,7 +68,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
           {hasWorkers && <RegionsSection {...policy} />}
           {context.focus !== 'approvers' && <ApproversSection {...policy} context={context} />}
           <StakeSection {...policy} />
-          {mayRewindState(form, context.running) && <StateSection {...policy} />}
+          {mayRewindState(context.running) && <StateSection {...policy} />}
           {quote && <RequestRateSection hosts={quote.hosts} chains={context.chains} />}
           {quote && <DetailsSection quote={quote} revision={revision} />}
           <p className="px-4 pb-5 text-xs md:px-6">

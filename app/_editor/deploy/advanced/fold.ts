@@ -47,7 +47,7 @@ export function needsAttention(form: DeployForm, quote: Quote | undefined, conte
     lacksWorkers(form, quote) ||
     (placeOfConsumer(form, context) === 'folded' && readConsumer(form.consumer).error !== undefined) ||
     (context.focus !== 'approvers' && !approversOfForm(form, context).ok) ||
-    (form.state !== 'keep' && mayRewindState(form, context.running)) ||
+    (form.state !== 'keep' && mayRewindState(context.running)) ||
     evm.some(({ id }) => isWarned(id) || readAccount(form.chains[id]?.controller ?? '') === undefined) ||
     substrate.some(lacksController)
   )

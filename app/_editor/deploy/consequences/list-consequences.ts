@@ -37,7 +37,7 @@ export interface ConsequenceFacts {
   isThrowaway: boolean
   /** The version that an upgrade replaces. Its content is undefined if this release cannot compile it. */
   running: { terms: DeploymentTerms; content: BundleContent | undefined } | undefined
-  quote: (Parameters<typeof listQuotedWarnings>[0] & Pick<Quote, 'change'>) | undefined
+  quote: (Parameters<typeof listQuotedWarnings>[0] & Pick<Quote, 'carriesState' | 'change'>) | undefined
   diagnostics: readonly Diagnostic[]
   dryRun: LastDryRun['state'] | undefined
   stress: Pick<StressResult, 'verdict' | 'summary'> | undefined
@@ -76,8 +76,9 @@ function listDraftedUpgrade({ content, form, chains, running, quote }: Consequen
   const versions = running.content && { was: running.content, now: content }
   const destinations = readDestinations(form, { chains, running: terms })
   const next = destinations.ok ? destinations.terms : terms
-  const isRewound = form.state !== 'keep' && mayRewindState(form, terms)
-  const stateReset = isChangeover(form, terms) ? 'changeover' : isRewound ? (form.state === 'empty' ? 'empty' : 'earlier') : undefined
+  const isRewound = form.state !== 'keep' && mayRewindState(terms)
+  const isDropped = isChangeover(form, terms) && !quote.carriesState
+  const stateReset = isRewound ? (form.state === 'empty' ? 'empty' : 'earlier') : isDropped ? 'changeover' : undefined
   const now = { targets: form.targets, chains: next.chains }
   return listUpgradeConsequences({ was: terms, now, versions, stateReset, feeds: quote.change.feeds, warnings: quote.warnings }, chains)
 }

@@ -19,6 +19,7 @@ export function describeAct(act: TermsAct, chains: readonly OfferedChain[]): str
     ...describeTargets(terms, chains),
     operators ? texts.operators(q, operators) : texts.workers(q, n),
     ...describeControllers(terms, chains),
+    ...(terms.carriesState ? [texts.carriesState] : []),
     ...(terms.stateFrom === undefined ? [] : [texts.stateFrom(terms.stateFrom)]),
     ...(terms.approvers ? [approverTexts.needed(terms.approvers)] : action === 'upgrade' && act.keyChange ? [approverTexts.noMore] : []),
     texts.stake(formatCount(terms.stakePha)),

@@ -31,6 +31,7 @@ export const signTexts = {
     `A group writes its feeds on ${chain} together. ${account ? `${account} can freeze it at once` : 'Nobody can freeze it'}.`,
   substrateAccount: (controller: string, chain: string) =>
     `A quorum can spend what its account on ${chain} holds. ${controller} can recover that account, with two days’ notice.`,
+  carriesState: 'The operators take over the state that the simulated workers have left.',
   stateFrom: (version: number) =>
     `Its state ${version === 0 ? 'starts again from empty' : `goes back to version ${version}`}, so earlier actions may be repeated.`,
   stake: (pha: string) => `You stake ${pha} test PHA, and get them back when you close the deployment.`,

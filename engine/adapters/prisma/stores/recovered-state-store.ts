@@ -13,8 +13,11 @@ export interface RecoveredState {
 
 /** Stores states whose runs were executed by another installation, or were lost in a restore. */
 export interface RecoveredStateStore {
-  /** Stores a state as the snapshot `row`, and requests a recall of the calls that led to it. Returns false if that snapshot exists. */
-  saveRecoveredState(deployment: Hex, row: number, state: StateProof & RecoveredState): Promise<boolean>
+  /**
+   * Stores a state as the snapshot `row`, and returns false if that snapshot exists. Unless `hasLostRuns` is false, it requests a recall of
+   * the calls that led to the state.
+   */
+  saveRecoveredState(deployment: Hex, row: number, state: StateProof & RecoveredState, options?: { hasLostRuns: boolean }): Promise<boolean>
   /** Returns the proof of the snapshot `row`, or null if a run of this database stored that snapshot. */
   recoveredState(deployment: Hex, row: number): Promise<RecoveredState | null>
 }
@@ -30,8 +33,9 @@ const recoveredSchema = z.object({
 
 /** Implements `RecoveredStateStore` in Postgres. */
 export const createRecoveredStateStore = (db: Database): RecoveredStateStore => ({
-  async saveRecoveredState(deployment, row, { version, values, proof }) {
-    const count = await db.$executeRaw`with recall as (update deployment set recalls_due = recalls_due + 1 where id = ${deployment})
+  async saveRecoveredState(deployment, row, { version, values, proof }, { hasLostRuns } = { hasLostRuns: true }) {
+    const count =
+      await db.$executeRaw`with recall as (update deployment set recalls_due = recalls_due + 1 where id = ${deployment} and ${hasLostRuns})
       insert into state (deployment_id, step, version, value, run_id, recovered)
       select ${deployment}, key, ${row}::int, value, ${proof.run}, ${JSON.stringify({ version, proof })}::jsonb
       from jsonb_each(${JSON.stringify(values)}::jsonb)

@@ -7,6 +7,7 @@ import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import type { TermsAct } from '../act'
 import { addressOf } from '../owner-key'
+import { lastingTermsOf } from '../terms'
 
 /** A version as it was signed. */
 export interface SignedVersion {
@@ -23,8 +24,8 @@ export interface Difference {
 
 /** Returns everything in which two versions differ. @throws {Fault} `bundle_altered`. */
 export function compareVersions(running: SignedVersion, next: SignedVersion): Difference[] {
-  // `stateFrom` applies once, so it is a change even if the running version has the same value.
-  const { stateFrom: _, ...terms } = running.act.terms
+  // A term that applies once is a change even if the running version has the same value.
+  const terms = lastingTermsOf(running.act.terms)
   return compare([], outline({ ...running, act: { ...running.act, terms } }), outline(next))
 }
 

@@ -12,6 +12,7 @@ import { keepContact, mayHaveMissedActs } from './contact'
 import { newestTransfer, serveHome } from './home'
 import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
 import { keepCopy } from './keep-copy'
+import { signCarriedState } from './sign-carried-state'
 
 const PAGE_SIZE = 50
 /** A list ends with the item that exceeds this length as JSON, which keeps an answer within the protocol’s limit. */
@@ -53,6 +54,7 @@ async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Pro
     await deps.journal.see(deployment.id, address, { act: newestAct.act.nonce, terms: signedAct.act.nonce }, deps.clock.nowMs())
   await keepCopy(task, terms, deps)
   await keepContact(deployment.id, deps)
+  if (task.carry) return { deployments: [], next: null, countersignature: await signCarriedState(deployment, task.carry, deps) }
   const found = await readDeployment(deployment.id, deps)
   if (found && task.calls) return { deployments: [found], next: null, callPage: await readCalls(deployment.id, task.calls.before, deps) }
   if (found && task.countersign)

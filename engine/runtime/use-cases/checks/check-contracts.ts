@@ -6,9 +6,10 @@ import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { feedDeployed } from '../../../contracts/deployed.gen'
 import type { Chain, DeploymentRecord } from '../../../interfaces'
 import type { DeploymentTerms, TermsAct } from '../../../protocol/deploy/act'
-import { generationOf, operatorsOf } from '../../../protocol/deploy/terms'
+import { dropsSimulatedState, generationOf, operatorsOf } from '../../../protocol/deploy/terms'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
+import { findPendingCarry } from '../../recovery/carry-state'
 import { lowerAddress } from '../../relayer/relay'
 import { loadVersion } from '../../runs/load'
 import { writerOf } from '../../runs/state'
@@ -42,9 +43,18 @@ export async function newestStateVersion({ store }: Pick<CaseDeps, 'store'>, dep
   const newest = await store.state(deployment)
   const [writer, record] = await Promise.all([writerOf({ store }, deployment, newest), store.deployment(deployment)])
   if (!writer || !record) return newest.version
-  // Operators start from the empty state, not from what simulated workers left.
-  if (!writer.hasOperators && operatorsOf((await loadVersion({ store }, deployment, record.version)).terms)) return 0
+  const loaded = await loadVersion({ store }, deployment, record.version)
+  // Without `carriesState`, operators start from the empty state, not from what simulated workers left.
+  if (!writer.hasOperators && operatorsOf(loaded.terms) && !(await findPendingCarry({ store }, loaded, newest, writer))) return 0
   return newest.version - writer.stateOffset
+}
+
+/** Whether simulated workers run a deployment, or have left a state that its operators have yet to take over. */
+export async function hasStateToCarry({ store }: Pick<CaseDeps, 'store'>, deployment: Hex): Promise<boolean> {
+  const [record, newest] = await Promise.all([store.deployment(deployment), store.state(deployment)])
+  if (!record) return false
+  const [loaded, writer] = await Promise.all([loadVersion({ store }, deployment, record.version), writerOf({ store }, deployment, newest)])
+  return !operatorsOf(loaded.terms) || (await findPendingCarry({ store }, loaded, newest, writer)) !== null
 }
 
 /**
@@ -112,7 +122,7 @@ async function checkUpgrade(deps: CaseDeps, terms: DeploymentTerms, existing: De
   if (operatorsOf(current) && !operatorsOf(terms))
     throw invalidActFault('A deployment cannot go back from operators to simulated workers.', 'Name operators, or create a new deployment.')
   if (!terms.stateFrom) return
-  const newest = operatorsOf(terms) && !operatorsOf(current) ? 0 : await newestStateVersion(deps, existing.id)
+  const newest = dropsSimulatedState(current, terms) ? 0 : await newestStateVersion(deps, existing.id)
   if (terms.stateFrom !== newest)
     throw invalidActFault(
       `The state cannot continue from version ${terms.stateFrom}.`,

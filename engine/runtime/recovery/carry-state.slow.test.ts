@@ -1,0 +1,97 @@
+import type { Hex } from 'viem'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
+import { driveRun } from '../coordinator/drive'
+import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
+import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../member/counter.fixture'
+import { settleRun } from '../member/drive.fixture'
+import { deploymentOfTask, loadVersion } from '../runs/load'
+import { handOver } from '../signer-sets/handover-loop'
+import { deployGraph, pressRun } from '../testing/installation.fixture'
+import { ACCEPTING, placeReceiver } from '../testing/receivers.fixture'
+import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
+import { openHome } from '../use-cases/recovery/installations.fixture'
+import { sendCopy } from './send-copy'
+
+const operators = testOperators('North', 'East', 'South', 'West')
+const onOperators = secondGeneration(operators)
+const carrying = { ...onOperators, carriesState: true as const }
+let base: TestCoordinator
+beforeAll(async () => {
+  base = await openCoordinator(undefined, { finalityLag: 3 })
+  for (const operator of operators) base.startNode(operator)
+})
+afterAll(() => base.close())
+
+async function expectCount(home: TestCoordinator, id: Hex, value: number) {
+  const run = await runOnce(home, id)
+  expect(run).toMatchObject({ status: 'settled' })
+  expect(await latestOf(home, await receiverOf(home, id))).toMatchObject({ value })
+  return run
+}
+
+async function changeOverAtOne() {
+  const id = await deployGraph(base.installation, counterGraph(base), 4, secondGeneration())
+  await expectCount(base, id, 1)
+  await upgradeTo(base, id, counterGraph(base), carrying)
+  return id
+}
+
+const sendCopies = (id: Hex) =>
+  Promise.all(operators.map(({ address }) => sendCopy(base.deps, id, { address, features: [STATE_COPIES_FEATURE] })))
+
+/** Asks the first node to take over a made-up state, with the act of version `n` as the consent. */
+async function offer(id: Hex, n: number, count: number) {
+  const loaded = await loadVersion(base.deps, id, n)
+  const { signedAct } = loaded.version
+  const task = { deployment: await deploymentOfTask(base.deps, loaded), signedAct, newestAct: signedAct, worker: operators[0] }
+  return base.deps.nodes.recall({ ...task, carry: { signedAct, version: 9, values: { count } } })
+}
+
+test('operators go on from a call that was in flight at the change, and their evidence verifies', async () => {
+  const { installation, deps } = base
+  const [graph, target] = [counterGraph(base, true), calling((await placeReceiver(installation, ACCEPTING)).address)]
+  const id = await deployGraph(installation, graph, 4, { ...secondGeneration(), ...target })
+  await runOnce(base, id)
+  const inFlight = await pressRun(installation, id)
+  await driveRun(deps, await deps.store.run(inFlight))
+  expect(await deps.store.run(inFlight)).toMatchObject({ status: 'settling' })
+  await upgradeTo(base, id, graph, { ...carrying, ...target })
+  await expect(sendCopies(id)).rejects.toMatchObject({ code: 'copy_incomplete' })
+  expect(await settleRun(base, inFlight)).toMatchObject({ status: 'settled' })
+
+  const run = await runOnce(base, id)
+  expect(run).toMatchObject({ status: 'settled', prepared: { stateVersion: 2 } })
+  const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
+  expect(evidence.features).toEqual(['carried-state'])
+  expect(JSON.stringify(evidence)).toContain((300_000_000).toString(16).padStart(64, '0'))
+  expect(await verifyEvidence(evidence, deps.catalogue)).toMatchObject({ ok: true })
+})
+
+test('the state survives another upgrade before the first run, and a node takes over only one state, with consent', async () => {
+  const id = await changeOverAtOne()
+  await upgradeTo(base, id, counterGraph(base), { ...onOperators, stakePha: 101 })
+  expect(await base.installation.engine.hasStateToCarry(id)).toBe(true)
+  expect(await base.installation.engine.newestStateVersion(id)).toBe(1)
+  await expect(offer(id, 3, 7)).rejects.toThrow('The owner has not signed')
+  expect(await offer(id, 2, 7)).toEqual(await offer(id, 2, 7))
+  await expect(offer(id, 2, 8)).rejects.toThrow('already taken over another state')
+  await expectCount(base, id, 2)
+  expect(await base.installation.engine.hasStateToCarry(id)).toBe(false)
+
+  await upgradeTo(base, id, counterGraph(base), carrying)
+  await expect(offer(id, 4, 7)).rejects.toThrow('already used state version 1')
+  await expectCount(base, id, 3)
+})
+
+// This test moves the nodes to another installation, so it comes last.
+test('nodes keep the state before their first run, so that a recovery finds it', async () => {
+  const id = await changeOverAtOne()
+  await vi.waitFor(() => base.installation.node?.finalize().then(() => handOver(base.deps, id, 2)), { timeout: 40_000 })
+  await sendCopies(id)
+  const home = await openHome(base, operators, base.installation.owner)
+  onTestFinished(() => home.close())
+  await home.recover(id)
+  await expectCount(home, id, 2)
+})
