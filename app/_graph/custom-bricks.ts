@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { formatSetting, type SettingSchema } from '@/app/_format/format-setting'
-import { autoWirePorts, type Brick, type BrickKind, type InputPort, inputPorts, truncate } from '@/bricks/kit'
+import { autoWirePorts, type Brick, type BrickKind, type InputPort, inputPorts, markPaymentInputs, truncate } from '@/bricks/kit'
 import {
   type BrickDefinition,
   type Catalogue,
@@ -23,9 +23,9 @@ const origins = new WeakMap<Brick, { definition: BrickDefinition; kinds: Readonl
 /** Returns the definition behind a synthetic brick, or undefined for a built-in one. */
 export const definitionOf = (brick: Brick | undefined): BrickDefinition | undefined => brick && origins.get(brick)?.definition
 
-/** Like `inputPorts`, but a custom brick has a `run` input only if its definition has one. */
+/** Like `inputPorts`, but a payment’s inputs are marked, and a custom brick has a `run` input only if its definition has one. */
 export const inputsOf = (brick: Brick, config: unknown): Record<string, InputPort> =>
-  inputPorts(origins.has(brick) ? { ...brick, kind: 'trigger' } : brick, config)
+  markPaymentInputs(brick, inputPorts(origins.has(brick) ? { ...brick, kind: 'trigger' } : brick, config))
 
 /** Like `autoWirePorts`, but a custom brick’s first signal controls later bricks whatever its kind is, because it may contain a condition. */
 export const autoWirePortsOf: (brick: Brick, outputs: Readonly<Record<string, string>>) => ReturnType<typeof autoWirePorts> = (
@@ -43,11 +43,12 @@ export const hasKind = (brick: Brick | undefined, ...kinds: BrickKind[]): boolea
  */
 export function syntheticBrick(definition: BrickDefinition, definitions: readonly BrickDefinition[], catalogue: Catalogue): Brick {
   const { id, version, name, help, icon, inputs, outputs, parameters, repeat } = definition
-  const kinds = new Set(
-    [definition, ...definitionsUsed(definition.nodes, definitions)]
-      .flatMap(({ nodes }) => nodes)
-      .flatMap((node) => (isCustom(node) || node.disabled ? [] : (findBrick(catalogue, node.brick, node.version)?.kind ?? []))),
-  )
+  const inner = [definition, ...definitionsUsed(definition.nodes, definitions)]
+    .flatMap(({ nodes }) => nodes)
+    .flatMap((node) => (isCustom(node) || node.disabled ? [] : (findBrick(catalogue, node.brick, node.version) ?? [])))
+  const kinds = new Set(inner.map(({ kind }) => kind))
+  // Parameters may still change what an inner write calls, so any call counts as a payment.
+  const pays = inner.some(({ settle }) => settle && !settle.feed && !settle.answers)
   const textIn = (config: Record<string, unknown>, parameter: Parameter) =>
     shorten(formatParameter(parameter, Object.hasOwn(config, parameter.name) ? config[parameter.name] : parameter.default), 80)
   // A number means nothing without its label, so only a name or an address can be the subtitle.
@@ -66,7 +67,12 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     inputs: Object.fromEntries(
       inputs.map((port) => [
         port.name,
-        { title: port.label, accepts: [port.type === 'any' ? 'any' : knownType(port.type)], optional: port.type === 'signal' },
+        {
+          title: port.label,
+          accepts: [port.type === 'any' ? 'any' : knownType(port.type)],
+          optional: port.type === 'signal',
+          ...(pays && port.type !== 'signal' && { isPayment: true }),
+        },
       ]),
     ),
     outputs: Object.fromEntries(outputs.map((port) => [port.name, knownType(port.type)])),

@@ -1,4 +1,5 @@
 import type { Brick } from './brick'
+import type { InputPort } from './definition/ports'
 import { FAILURE_OUTPUTS } from './definition/write-result'
 
 /** A brick’s outputs, grouped by how the next brick would be wired to them. The most likely output comes first. */
@@ -26,3 +27,21 @@ export function autoWirePorts(brick: Pick<Brick, 'kind' | 'editor'>, outputs: Re
     ...(gate === undefined ? {} : { gate }),
   }
 }
+
+/**
+ * Marks the inputs that may decide whom a write pays, how much, or under which id. A write may pay if it calls from a Safe, takes an address
+ * or an amount, or is an extrinsic that takes a number. An input for a whole list of payments is not marked.
+ */
+export function markPaymentInputs({ settle }: Pick<Brick, 'settle'>, inputs: Record<string, InputPort>): Record<string, InputPort> {
+  if (!settle || settle.feed || settle.answers) return inputs
+  const ports = Object.entries(inputs)
+  const clue = settle.extrinsic ? /address|decimal/ : /address|amount/i
+  if (!settle.account && !ports.some(([name, { accepts }]) => clue.test(`${name} ${accepts}`))) return inputs
+  return Object.fromEntries(
+    ports.map(([name, port]) => [name, name === 'run' || port.accepts[0] === 'any' ? port : { ...port, isPayment: true }]),
+  )
+}
+
+/** Whether the editor may choose a wire by itself. A payment’s input takes only an output of its own name, and “value” names nothing. */
+export const mayAutoWire = (output: string, name: string, input: Pick<InputPort, 'isPayment'> | undefined): boolean =>
+  !input?.isPayment || (output === name && name !== 'value')

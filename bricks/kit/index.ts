@@ -1,4 +1,4 @@
-export { autoWirePorts } from './auto-wire'
+export { autoWirePorts, markPaymentInputs, mayAutoWire } from './auto-wire'
 export * from './backoff'
 export * from './brick'
 export * from './chains/chain'

@@ -13,7 +13,12 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
   const sourceOf = (node: string, port: string) => graph.wires.find(({ to }) => to.node === node && to.port === port)?.from
   const node = nodeOf(id)
   if (node?.brick === 'answer') return withRequest(graph, views, id)
-  if (node?.brick === 'safe-calls') return withList(graph, views, id)
+  if (node?.brick === 'safe-calls') {
+    const reader = nodeOf(sourceOf(id, 'items')?.node)
+    // By default JSON select reads one number, which cannot be a list.
+    const readsNumber = reader?.brick === 'json-select' && !reader.config.as && views[reader.id]?.outputs.value === 'decimal'
+    return readsNumber ? setNamed(graph, reader.id, 'as', 'json').graph : withList(graph, views, id)
+  }
   if (node?.brick === 'notify' && node.config.message === undefined) {
     const from = sourceOf(id, 'value')
     return from?.port === 'summary' && nodeOf(from.node)?.brick === 'safe-calls' ? setNamed(graph, id, 'message', '{{value}}').graph : graph
@@ -29,8 +34,10 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
   return connect(dated, { node: csv.id, port: 'time' }, { node: id, port: 'time' }).graph
 }
 
+export const mayBeList = (type = ''): boolean => /^(?:json$|list<)/.test(type)
+
 function withList(graph: Graph, views: Readonly<Record<string, NodeView>>, id: string): Graph {
-  const wire = graph.wires.find(({ from, to }) => to.node === id && /^(?:json$|list<)/.test(views[from.node]?.outputs[from.port] ?? ''))
+  const wire = graph.wires.find(({ from, to }) => to.node === id && mayBeList(views[from.node]?.outputs[from.port]))
   if (!wire) return graph
   const unwired = { ...graph, wires: graph.wires.filter((other) => other !== wire) }
   return connect(setNamed(unwired, id, 'forEach', true).graph, wire.from, { node: id, port: 'items' }).graph

@@ -1,6 +1,6 @@
 import { autoWirePortsOf, definitionOf, inputsOf } from '@/app/_graph/custom-bricks'
 import type { Point } from '@/app/_graph/geometry'
-import type { Brick, InputPort } from '@/bricks/kit'
+import { type Brick, type InputPort, mayAutoWire } from '@/bricks/kit'
 import {
   type Catalogue,
   explainPortMismatch,
@@ -13,7 +13,7 @@ import {
   typeOf,
   type Wire,
 } from '@/engine/core'
-import { adaptAddedBrick } from './adapt-added-brick'
+import { adaptAddedBrick, mayBeList } from './adapt-added-brick'
 import { setNamed } from './config'
 import { addNode, connect, type Edit } from './nodes'
 
@@ -111,9 +111,12 @@ function withUnparsedText({ graph, catalogue }: GraphContext, id: string): Graph
 /** Returns the wire that the user probably intended, although its types do not match. */
 function mismatchedWire({ graph, views, catalogue }: GraphContext, node: string, next: Brick, config: Settings): Join[] {
   const brick = brickOf(graph, catalogue, node)
-  const [port] = (next.kind !== 'trigger' && portsOf(next, config)?.find(([, { optional }]) => !optional)) || []
+  const [port, input] = (next.kind !== 'trigger' && portsOf(next, config)?.find(([, { optional }]) => !optional)) || []
   const [value] = brick ? autoWirePortsOf(brick, views[node]?.outputs ?? {}).values : []
-  return port === undefined || value === undefined ? [] : [{ from: { node, port: value }, port }]
+  if (port === undefined || value === undefined) return []
+  // `adaptAddedBrick` moves a list to the input for lists.
+  const isPayList = next.settle?.account && mayBeList(views[node]?.outputs[value])
+  return isPayList || mayAutoWire(value, port, input) ? [{ from: { node, port: value }, port }] : []
 }
 
 /** Returns the first source that an input accepts, and prefers required inputs. */
@@ -126,7 +129,12 @@ function firstFit(
   for (const from of sources) {
     const type = views[from.node]?.outputs[from.port]
     const fits =
-      type === undefined ? [] : ports.filter(([, port]) => isAllowed(type, port) && explainPortMismatch(typeOf(type), port) === undefined)
+      type === undefined
+        ? []
+        : ports.filter(
+            ([name, port]) =>
+              mayAutoWire(from.port, name, port) && isAllowed(type, port) && explainPortMismatch(typeOf(type), port) === undefined,
+          )
     const found = fits.find(([, { optional }]) => !optional) ?? fits[0]
     if (found) return { from, port: found[0] }
   }

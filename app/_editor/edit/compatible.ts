@@ -74,7 +74,9 @@ export function bricksBefore(
   return bricks.flatMap((brick) => {
     const outputs = outputsOf(brick, settingsOf(brick))
     const { values, asides, gate } = autoWirePortsOf(brick, outputs)
-    const offeredPorts = [...(values.length > 0 ? values : asides), ...(gate === undefined ? [] : [gate])]
+    const offeredPorts = input.isPayment
+      ? values.slice(0, 1)
+      : [...(values.length > 0 ? values : asides), ...(gate === undefined ? [] : [gate])]
     const port = offeredPorts.find((name) => explainPortMismatch(typeOf(outputs[name] ?? 'signal'), input) === undefined)
     return port === undefined ? [] : [{ brick, port }]
   })

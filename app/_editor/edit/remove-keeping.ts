@@ -21,9 +21,14 @@ export function removeKeepingWires(
     const port = views[to.node]?.inputs[to.port]
     return type !== undefined && port !== undefined && explainPortMismatch(typeOf(type), port) === undefined
   }
-  const joined = leaving.flatMap(({ to }): Wire[] => {
+  const joined = leaving.flatMap(({ from: output, to }): Wire[] => {
     const bypassSource = bypassed.find((wire) => samePort(wire.to, to))?.from
-    const from = [...(bypassSource ? [bypassSource] : []), ...sources].find((source) => fits(source, to))
+    const { inputs, outputs } = views[output.node] ?? {}
+    const passed = bypassSource ? [bypassSource] : []
+    // A payment’s input keeps its wire only if the removed brick passed a value through, under the same name and type.
+    const isPassed = inputs?.[output.port]?.wired === outputs?.[output.port]
+    const offered = !views[to.node]?.inputs[to.port]?.isPayment ? [...passed, ...sources] : isPassed ? passed : []
+    const from = offered.find((source) => fits(source, to))
     return from ? [{ from, to }] : []
   })
   const lost = leaving.filter(

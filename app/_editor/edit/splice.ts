@@ -1,5 +1,5 @@
 import { autoWirePortsOf, definitionOf, inputsOf } from '@/app/_graph/custom-bricks'
-import { type Brick, type InputPort, type OutputTypes, outputTypes } from '@/bricks/kit'
+import { type Brick, type InputPort, mayAutoWire, type OutputTypes, outputTypes } from '@/bricks/kit'
 import { type Catalogue, explainPortMismatch, findBrick, type Graph, type NodeView, typeOf, type Wire } from '@/engine/core'
 import { type Edit, moveNodes, passThrough, roomBefore, type SplicePorts } from './nodes'
 
@@ -16,12 +16,13 @@ export function splicePortsOf(brick: Brick, settings: unknown, wire: Wire, views
   const parsed = brick.config.safeParse(settings)
   if (type === undefined || !end || !target || !parsed.success) return undefined
   const entering = Object.entries<InputPort>(own?.inputs ?? inputsOf(brick, parsed.data))
-    .filter(([, port]) => explainPortMismatch(typeOf(type), port) === undefined)
+    .filter(([name, port]) => mayAutoWire(wire.from.port, name, port) && explainPortMismatch(typeOf(type), port) === undefined)
     .sort(([, a], [, b]) => Number(a.optional ?? false) - Number(b.optional ?? false))
   for (const [port] of entering) {
     const outputs = own?.outputs ?? outputsOf(brick, parsed.data, port, type)
     const { values, gate } = autoWirePortsOf(brick, outputs)
-    const fits = (name: string) => explainPortMismatch(typeOf(outputs[name] ?? 'signal'), target) === undefined
+    const fits = (name: string) =>
+      (!target.isPayment || name === values[0]) && explainPortMismatch(typeOf(outputs[name] ?? 'signal'), target) === undefined
     const out =
       type === 'signal' && gate !== undefined && fits(gate)
         ? gate

@@ -15,6 +15,7 @@ import { proposeParameter } from '../parameters/propose-parameter'
 import { useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
+import { dropLostInputs } from './drop-lost-inputs'
 import { ExampleCallView } from './example-call'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
@@ -55,7 +56,11 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
     const field = path.length === 1 ? fields.find(({ name }) => name === path[0]) : undefined
     // An example default that the user chooses is stored explicitly, because the compiler reports the setting if it is omitted.
     const standard = field && !field.schema.exampleDefault ? defaultOf(field) : undefined
+    const before = store.getState().history.present
     commitSetting(store, { node: node.id, path: [...path], value, standard }, step)
+    // A switch changes the inputs for good, whereas half-typed text only hides one for a moment.
+    if (brick.settle?.account && field?.widget === 'toggle')
+      store.getState().commit({ graph: dropLostInputs(before, store.getState().history.present, brick, node.id) }, step)
     const pair = fields.find(({ name, widget }) => widget === 'pair' && name === path[0])
     if (!pair) return
     const { past, present } = store.getState().history

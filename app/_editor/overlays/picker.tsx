@@ -134,9 +134,16 @@ function offersOf(
     )
   const end = from ?? (after === undefined ? undefined : { node: after })
   if (end)
-    return bricks.flatMap((brick) => {
+    return bricks.flatMap((brick): PickerChoice | PickerChoice[] => {
       const joins = wiresToNext(graphContext, end, brick, settingsOf(brick))
       const [first] = joins.filter((join) => !('port' in end) || (join.from.node === end.node && join.from.port === end.port))
+      // A brick that pays is offered although the user must choose its input.
+      if (!first && brick.settle?.account)
+        return {
+          brick,
+          announcement: editorTexts.splice.added(brick.title),
+          apply: (graph) => addAfter({ graph, views, catalogue }, end, brick, at, settingsOf(brick)),
+        }
       if (!first) return []
       return [
         connected(brick, (graph) =>

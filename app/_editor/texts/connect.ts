@@ -29,6 +29,7 @@ export const connectTexts = {
     noInput: (port: string) => `“${port}” is not an input.`,
     noPort: (brick: string, input: boolean, signal: boolean) =>
       `${brick} has no ${input ? 'input' : 'output'} for a ${signal ? 'signal' : 'value'}.${input && !signal ? ' Some bricks get inputs from their settings, such as a function’s parameters.' : ''}`,
+    choosePort: 'This value may decide a payment. Drop the wire on the port that you mean.',
     circle: 'This wire would create a cycle.',
   },
 } as const

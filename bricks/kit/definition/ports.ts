@@ -13,6 +13,8 @@ export interface InputPort {
   title: string
   accepts: readonly string[]
   optional?: boolean
+  /** Set by `markPaymentInputs` if the value is a payment’s id, recipient or amount. The editor never wires such an input by type alone. */
+  isPayment?: true
   /**
    * What happens if the wire delivers no value. `skip`, the default: the brick is skipped along with its source. `omit`: the brick runs
    * without the value, and `failures` shows whether the source failed. A brick with a wired `omit` port can therefore rejoin branches.

@@ -64,3 +64,13 @@ describe('a dry run of a drafted workflow', () => {
     expect(JSON.stringify((await tried(draft(text, TOKEN))).result)).toMatch(message)
   })
 })
+
+it.each([
+  ['setPrice(uint256 price)', true],
+  ['setAmount(uint256 amount)', true],
+  ['withdraw(uint256)', false],
+  ['sell(uint256 amount)', false],
+])('passes a watched price to %s: %s', (signature, isWired) => {
+  const { graph } = draft('write ETH/USD to my contract every hour', { signature, contract: ADDRESS })
+  expect(graph?.nodes.some(({ brick }) => brick === 'contract-write') ?? false).toBe(isWired)
+})

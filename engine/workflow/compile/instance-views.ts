@@ -12,6 +12,7 @@ export function withInstanceViews(inner: Readonly<Record<string, NodeView>>, { i
   // The order is reversed so that nested instances come before those that contain them.
   for (const [id, { definition, nodes, inputs, outputs }] of [...instances].reverse()) {
     const part = PARTS.findLast((one) => nodes.some((node) => ownEntryOf(views, node.id)?.part === one))
+    const pays = nodes.some((node) => Object.values(ownEntryOf(views, node.id)?.inputs ?? {}).some(({ isPayment }) => isPayment))
     const values = new Map(nodes.map((node) => [node.id, inputValues(node)]))
     const input = ({ name, label, type }: (typeof definition.inputs)[number]): [string, NodeView['inputs'][string]] => {
       const ports = (inputs.get(name) ?? []).flatMap(({ node, port }) => {
@@ -25,6 +26,7 @@ export function withInstanceViews(inner: Readonly<Record<string, NodeView>>, { i
         {
           accepts: [type === 'any' ? type : knownType(type)],
           ...strictest,
+          ...(pays && type !== 'signal' && { isPayment: true }),
           title: label,
           optional: ports.every(({ optional }) => optional),
         },

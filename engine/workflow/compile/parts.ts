@@ -110,7 +110,8 @@ export function placeNodes(
               ? decisionFix(id, nodes, placements)
               : agreeFix(inputTypes, { node: node.id, port })),
           })
-      placements.set(node.id, { part: 'tail', agreed: allAgreed, derived: false })
+      // A write’s result comes from the chain, so an unagreed input is no mistake of the steps after it.
+      placements.set(node.id, { part: 'tail', agreed: allAgreed || brick.kind === 'settle', derived: false })
       continue
     }
     if (isStateful && !allAgreed)

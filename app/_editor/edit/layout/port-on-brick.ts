@@ -1,4 +1,5 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
+import { mayAutoWire } from '@/bricks/kit'
 import { findBrick, type PortRef, type Wire } from '@/engine/core'
 import { connectTexts } from '../../texts/connect'
 import type { GraphContext } from '../add-after'
@@ -37,5 +38,10 @@ export function wireToBrick(
     .map((port): Wire => (fromOutput ? { from: own, to: { node: id, port } } : { from: { node: id, port }, to: own }))
   const reasons = wires.map(({ from, to }) => invalidWireReason(graph, views, from, to))
   const title = brick?.title ?? id
-  return wires[reasons.indexOf(undefined)] ?? { reason: reasons[0] ?? texts.noPort(title, fromOutput, isSignal === true) }
+  // A wire from an input to a brick with one value leaves nothing to guess.
+  const isClear = ({ from, to }: Wire) =>
+    mayAutoWire(from.port, to.port, views[to.node]?.inputs[to.port]) || (!fromOutput && onward?.values.join() === from.port)
+  const fitting = wires.filter((_, at) => reasons[at] === undefined)
+  if (fitting.length > 0) return fitting.find(isClear) ?? { reason: texts.choosePort }
+  return { reason: reasons[0] ?? texts.noPort(title, fromOutput, isSignal === true) }
 }

@@ -10,13 +10,18 @@ const LOW_PRICE_PAIRS = /^(?:SHIB|PEPE|BONK)\/|\/(?:BTC|ETH)$/
 
 const SAMPLE_SIGNATURE = 'setPrice(uint256 price)'
 
+/** Whether a function’s integer is an amount to move, judging by the names. The value that a sentence watches must not become that. */
+const movesFunds = (signature: string): boolean =>
+  /^(?:pay(?:out)?|transfer|withdraw|deposit|mint|burn|redeem|repay|refund|fund)(?![a-z])/.test(signature) ||
+  (/amount\w*\)$/i.test(signature) && !/^(?:set|update|report|record|submit)/.test(signature))
+
 /** The function that a contract write calls. */
 export const signatureTopic: Topic<{ signature: string; port?: string }> = {
   id: 'signature',
   text: 'Which function of your contract should be called?',
   offers: [SAMPLE_SIGNATURE],
   example: SAMPLE_SIGNATURE,
-  rule: 'Give a function with one integer parameter, such as setPrice(uint256 price), or with none. You can add other parameters in the editor.',
+  rule: 'Give a function with one integer parameter, such as setPrice(uint256 price), or with none. You can add other parameters in the editor, such as an amount to pay.',
   read(text) {
     const [, name, type, port = 'value'] = /^([a-z_]\w*)\(\s*(?:(u?int\d*)(?:\s+([a-z_]\w*))?)?\s*\)$/i.exec(text) ?? []
     if (!name) return undefined
@@ -68,7 +73,7 @@ export function drawWrite(
   if (isSample && (stated === undefined || !fitsSample)) interview.imply('signature', SAMPLE_SIGNATURE)
   const { signature, port } = interview.settle({
     ...signatureTopic,
-    read: (text) => [signatureTopic.read(text)].find((call) => (call?.port ? first?.value : run)),
+    read: (text) => [signatureTopic.read(text)].find((call) => (call?.port ? first?.value && !movesFunds(call.signature) : run)),
   })
   const { id } = sketch.add('contract-write', { signature, ...(port && { decimalsOf: { [port]: decimals() } }) }, inputs(port))
   const contract = interview.settle(
