@@ -133,6 +133,8 @@ export interface DeliverySpec<Config> {
   verify(config: Config, input: Value, dueMs: number): string
   /** Identifies how `verify` derives a key. Two configs with the same format give a message the same key, so it runs only once. */
   keyFormat(config: Config): string
+  /** Whether the key is the sender’s id of the message, which stays the same when it is sent again with another time or body. */
+  identifiesWork?(config: Config): boolean
   /** Returns when the message in a verified input was sent, in Unix ms. */
   sentMs?(input: Value): number
   /** Returns the response to a handshake request, or undefined for a message that should start a run. @throws {Fault} */

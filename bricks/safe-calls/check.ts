@@ -41,9 +41,14 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
   if (CHAINS_WITHOUT_SAFE.includes(chain))
     report('safe_unsupported', 'chain', `Safe has no contracts on ${chainName(chain)}. Choose another chain, or use Contract write.`)
   if (safe === '' || safe === zeroAddress) report('setting_missing', 'safe', 'Enter the address of your Safe.')
-  if (job.trim() === '') report('setting_missing', 'job', 'Enter a name for this job, which no other workflow uses with this Safe.')
+  if (job.trim() === '')
+    report('setting_missing', 'job', 'Enter a name for this job. To continue an earlier job of this Safe, enter its exact name.')
   if (job.trim() === SAMPLE.job && safe.toLowerCase() !== SAMPLE.safe)
-    report('setting_missing', 'job', 'This is the template’s job name. Enter one of your own, which no other workflow uses with this Safe.')
+    report(
+      'setting_missing',
+      'job',
+      'This is the template’s job name. Enter one of your own. To continue an earlier job of this Safe, enter its exact name.',
+    )
   if (forEach && idField.trim() === '')
     report('setting_missing', 'idField', 'Enter the field that identifies an item. If the items are plain values, enter “item”.')
   const list = inputs[LIST_PORT]

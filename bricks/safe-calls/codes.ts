@@ -54,10 +54,16 @@ export const codes: Record<string, CodeEntry> = {
     remedy: 'Give each brick its own job name, or list all calls in one brick.',
   },
   payment_may_repeat: {
-    title: 'A payment without an id can be repeated',
+    title: 'A payment can be repeated',
     cause:
-      'While the Safe lacks its grant or funds, each run signs another payment. Anyone can deliver all of them later, until they expire.',
-    remedy: 'Wire an id to the input Id, or put Perform once before the brick.',
+      'The payment has no id, or one that changes while the work stays the same: a whole response or message, a time or a random number. Work that is sent or read twice is then paid twice. Scheduled payments without an id also pile up while the Safe lacks its grant or funds.',
+    remedy: 'Wire a field that names the work, such as an order number, to the input Id. After a chain read, use Perform once.',
+  },
+  payment_may_be_skipped: {
+    title: 'Different payments can get the same id',
+    cause:
+      'The id is fixed, is shared by the events of a block, or comes from state such as a Counter, which goes back after a restore or a reset. The Safe pays each id once, and skips the later payments.',
+    remedy: 'Wire a field that names the work, such as an order number, to the input Id. A fixed id is right only for a single payment.',
   },
   not_a_list: {
     title: 'The input is not a list',

@@ -3,6 +3,7 @@ import { trustsItsBytes } from '../kit/abi/trusted-bytes'
 import { chainName } from '../kit/chains/chain-names'
 import { isOpaque } from '../kit/codec/shape'
 import { RESULT_OUTPUTS } from '../kit/definition/write-result'
+import { warnOfId } from '../kit/safe/id-texts'
 import { EXECUTE_SIGNATURE, encodeSafePayload } from '../kit/safe/payload'
 import { summarizeItems } from '../kit/safe/summary'
 import { accountOf } from './account'
@@ -24,6 +25,7 @@ export const singleReport: SettleSpec<SafeCallsConfig> = {
   items: (context) => encodeItems(context).map(({ calls: _, ...item }) => item),
   listedKeys,
   describe: describeCalls,
+  warnOfId,
   decimals: (config) =>
     Object.fromEntries(
       wiredArguments(config).flatMap(({ port, argument: { name, decimalsOf } }) =>

@@ -67,6 +67,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
         admit: (config, ...rest) => admitMessage(read(config), ...rest),
         verify: (config, ...rest) => verify(read(config), ...rest),
         keyFormat: (config) => keyFormatOf(signingOf(read(config))),
+        identifiesWork: (config) => signingOf(read(config)).repeats === 'id',
         sentMs: (input) => timeOf(parseMessage(input).timestamp),
         greet: (config, ...rest) => greet(read(config), ...rest),
         // Some senders accept only status 200, and Slack shows the response to a slash command to its users.

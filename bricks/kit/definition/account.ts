@@ -1,4 +1,5 @@
 import type { Hex } from '../chains/hex'
+import type { ValueOrigin } from './data'
 import type { InputTypes } from './ports'
 
 /** A call that a Safe permits, as the module’s `grant` takes it. */
@@ -56,6 +57,14 @@ export interface SettleAccount {
   allowances: AccountAllowance[]
   /** Where the ids come from, which the chain carries out once each: a field of each item in a list, or an input. */
   ids?: { input: string; field?: string }
+}
+
+/** An output that a payment’s id is derived from. `part` names what a later brick selects from it. */
+export interface IdSource {
+  node: string
+  port: string
+  origin: ValueOrigin
+  part?: string
 }
 
 /** What the compiler knows of a settle step. `inputs` are the wired ones, and `constants` has the text of those whose value is fixed. */

@@ -1,7 +1,7 @@
 import type { Fault } from '../fault'
 import type { RequestProtocol } from '../requests/protocol'
 import type { PortValues } from '../types/values'
-import type { AccountContext, AccountItem, AccountList, SettleAccount } from './account'
+import type { AccountContext, AccountItem, AccountList, IdSource, SettleAccount } from './account'
 import type { InputTypes, OutputTypes } from './ports'
 import type { SettingChange } from './token-amount'
 
@@ -65,6 +65,8 @@ export interface SettleSpec<Config> {
   items?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): AccountItem[]
   /** For such a brick: the key of each id in these inputs, even if `call` would throw. It is undefined for an item without a valid id. */
   listedKeys?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): (`0x${string}` | undefined)[]
+  /** For such a brick: the warning for an id with this source, if any. Without a source, the one for a message that is paid without an id. */
+  warnOfId?(source: IdSource | undefined): { code: string; message: string } | undefined
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */
   describe?(config: Config, data: string): DescribedCall | undefined
   /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */

@@ -71,7 +71,9 @@ it.each([
   ['schedule', `${DAY}, fixed.value > join.b, join.value`],
   ['schedule', `${DAY}, ${FIELD}, agree.value > join.b, join.value`],
 ])('finds the origin “%s” behind %s', (origin, wires) => {
-  const { id } = compileWires(`${wires} > pay.onceId`)
+  const { id, codes } = compileWires(`${wires} > pay.onceId`)
+  const warning = ['constant', 'block', 'state'].includes(origin) ? 'payment_may_be_skipped' : 'payment_may_repeat'
+  expect(codes).toEqual(['field', 'action'].includes(origin) ? [] : [warning])
   expect(id?.main.origin).toBe(origin)
   expect(isScheduledTimeAlone(id)).toBe(origin === 'schedule' && !wires.includes('fetch'))
 })
@@ -79,4 +81,19 @@ it.each([
 it('takes the ids of a whole response’s rows as fields', () => {
   const { compiled } = compile(payListGraph('https://pay.test/due'), catalogue)
   expect(compiled && paymentIdOf(compiled, catalogue, 'pay')?.main).toEqual({ node: 'fetch', port: 'body', origin: 'field' })
+})
+
+it.each([
+  [{}, 'hook.run', true],
+  [{ repeats: 'body' }, 'hook.run', true],
+  [{ repeats: 'id', idAt: 'body.order' }, 'hook.run', false],
+  [{}, 'hook.order > dedupe.value, dedupe.pass', false],
+  [{}, 'hook.payload > dedupe.value, dedupe.pass', true],
+])('judges a payment without an id after a webhook with %j and %s', (settings, wires, isWarned) => {
+  expect(compileWires(`${wires} > pay.run`, { ...NODES, hook: webhook(settings) }).codes).toEqual(isWarned ? ['payment_may_repeat'] : [])
+})
+
+it('warns in every version of a brick that pays from a Safe', () => {
+  const payers = [...catalogue.values()].filter(({ settle }) => settle?.account)
+  expect(new Set(payers.map(({ settle }) => settle?.warnOfId?.(undefined)?.code))).toEqual(new Set(['payment_may_repeat']))
 })

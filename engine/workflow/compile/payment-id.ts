@@ -1,14 +1,10 @@
 import type { SettleAccount } from '../../../bricks/kit'
+import type { IdSource } from '../../../bricks/kit/definition/account'
 import type { ValueOrigin } from '../../../bricks/kit/definition/data'
 import type { PortRef } from '../graph/graph'
 import { accountOf, type Content } from './accounts'
 import { type Catalogue, findBrick } from './catalogue'
 import { passedInputs, type WiredBrick } from './passed-inputs'
-
-/** An output that a payment’s id is derived from. */
-export interface IdSource extends PortRef {
-  origin: ValueOrigin
-}
 
 /** Where a payment’s id comes from. */
 export interface PaymentId {
@@ -30,13 +26,13 @@ export function tracePaymentId(
   const sources: IdSource[] = []
   const seen = new Set<string>()
   /** `isPart` is set once a later brick has selected a part of the value. */
-  function visit(ref: PortRef | undefined, isPart: boolean): void {
+  function visit(ref: PortRef | undefined, isPart: boolean, part?: string): void {
     const wired = ref && brickAt(ref.node)
     const key = `${ref?.node}.${ref?.port}.${isPart}`
     if (!ref || !wired?.config || seen.has(key)) return
     seen.add(key)
     const { brick, config, from } = wired
-    const add = (origin: ValueOrigin) => void sources.push({ ...ref, origin })
+    const add = (origin: ValueOrigin) => void sources.push({ ...ref, origin, ...(part && { part }) })
     if (brick.kind === 'trigger' || brick.kind === 'observe') {
       const origin = new Map(Object.entries(brick.data?.origins?.(config) ?? {})).get(ref.port)
       add(!origin || (origin === 'whole' && isPart) ? 'field' : origin)
@@ -47,7 +43,8 @@ export function tracePaymentId(
       const passed = passedInputs(wired, ref.port)
       const inputs = passed.length > 0 ? passed : Object.entries(from).flatMap(([name, input]) => (name === 'run' ? [] : input))
       if (inputs.length === 0) add('constant')
-      for (const input of inputs) visit(input, isPart || !(passed.length > 0 || brick.data?.keepsWhole?.(config)))
+      for (const input of inputs)
+        visit(input, isPart || !(passed.length > 0 || brick.data?.keepsWhole?.(config)), brick.data?.outputName?.(config) || part)
     }
   }
   visit(ids && brickAt(write)?.from[ids.input], isList)

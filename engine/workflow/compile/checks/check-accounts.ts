@@ -2,6 +2,7 @@ import type { SettleAccount } from '../../../../bricks/kit'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import type { Diagnostic, Fix } from '../../graph/diagnostic'
 import { accountOfNode } from '../accounts'
+import { tracePaymentId } from '../payment-id'
 import type { ResolvedNode } from '../resolve'
 import { shortestRunIntervalMs } from './check-heartbeats'
 import { nodesBefore } from './nodes-before'
@@ -11,7 +12,7 @@ const OVERLAP_MS = 3_600_000
 
 /**
  * Checks the bricks that make calls from a Safe. `nodes` are all nodes, and `invalid` names those with errors. Codes: `job_repeated`,
- * `target_forbidden`, `payment_may_repeat`.
+ * `target_forbidden`, `payment_may_repeat`, `payment_may_be_skipped`.
  */
 export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
   const writes = nodes.flatMap((write) => {
@@ -31,8 +32,29 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
       [account.safe, ...account.rules.map(({ to }) => to), ...account.calls.map(({ recipient }) => recipient)].includes(SAFE_CALLS_ADDRESS)
     )
       return refuse('target_forbidden', `${SAFE_CALLS_ADDRESS} is the Safe module, so it cannot be the Safe, a contract or a recipient.`)
-    return account.ids || account.allowances.length === 0 ? [] : checkRepeats(write, nodes, invalid)
+    const needsId = !account.ids && account.allowances.length > 0
+    return [...checkId(write, account, nodes), ...(needsId ? checkRepeats(write, nodes, invalid) : [])]
   })
+}
+
+/** Warns unless a payment’s id, or else the deduplication of its message, identifies the work. */
+function checkId(write: ResolvedNode, { ids, allowances }: SettleAccount, nodes: readonly ResolvedNode[]): Diagnostic[] {
+  const trace = ({ node }: ResolvedNode, ids: NonNullable<SettleAccount['ids']>) =>
+    tracePaymentId(node.id, { ids }, (id) => nodes.find((one) => one.node.id === id))?.main
+  function deduplicates(one: ResolvedNode): boolean {
+    const keys = one.config && one.brick.state?.storedKeys?.(one.config)
+    if (keys) return trace(one, { input: keys.input, ...(keys.format && { field: keys.format }) })?.origin === 'field'
+    return one.brick.state?.writesOnce === true
+  }
+  const source = ids && trace(write, ids)
+  // A list that is typed in has an id for each of its rows.
+  const isSuspect = ids
+    ? source && (source.origin !== 'constant' || ids.field === undefined)
+    : allowances.length > 0 &&
+      nodes.some(({ brick: { trigger }, config }) => config && trigger?.delivery && !trigger.delivery.identifiesWork?.(config)) &&
+      !nodesBefore(write, nodes).some(deduplicates)
+  const warning = isSuspect && write.brick.settle?.warnOfId?.(source)
+  return warning ? [{ severity: 'warning', node: write.node.id, ...(ids && { port: ids.input }), ...warning }] : []
 }
 
 /** A scheduled payment without an id is signed again by each run while it fails, and anyone can deliver all those reports later. */
