@@ -113,12 +113,16 @@ export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { type AnswerPoint, answerOf, requestContractOf } from './protocol/settle/request-contract'
 export { creationResources } from './protocol/settle/resources'
+export { hashCalls } from './protocol/settle/safe-batch/batch'
+export { describeId } from './protocol/settle/safe-grant/describe-id'
 export { EXPERIMENTAL_MODULE } from './protocol/settle/safe-grant/exposure'
 export { type AssetFacts, type CommitteeState, type GrantState, type SafeFacts, safeAbi } from './protocol/settle/safe-grant/facts'
 export { compareGrant } from './protocol/settle/safe-grant/grant-findings'
 export {
   approvalsOf,
   functionTargetsOf,
+  isSameJob,
+  isSameSafe,
   listAccounts,
   listSafeJobs,
   type SafeJob,
@@ -126,6 +130,7 @@ export {
   targetsOf,
 } from './protocol/settle/safe-grant/jobs'
 export { type GrantReview, type ReadJob, reviewGrants } from './protocol/settle/safe-grant/review'
+export { derivesSameIds, hasSimilarName, makesSimilarCalls, type VersionJob } from './protocol/settle/safe-grant/same-work'
 export { groupAddress } from './protocol/settle/second-generation'
 export { signersHash } from './protocol/settle/signers'
 export { NO_SURCHARGES, type Surcharges, type Work } from './protocol/settle/surcharges'
@@ -160,6 +165,7 @@ export { checkAnswerTerms } from './runtime/use-cases/checks/check-answers'
 export { checkBeacon } from './runtime/use-cases/checks/check-beacon'
 export { findCallOnlyChains } from './runtime/use-cases/checks/check-collections'
 export { checkInheritedFeeds, checkSubstrateTerms, hasAnchorV2 } from './runtime/use-cases/checks/check-contracts'
+export { checkTokenDecimals, readTokenDecimals } from './runtime/use-cases/checks/check-token-decimals'
 export { type IncomingWebhook, messageTooLarge, type WebhookResult } from './runtime/use-cases/deliver-webhook'
 export type { DeployRequest } from './runtime/use-cases/deploy'
 export { createMinuteCounts, restOfMinuteMs } from './runtime/use-cases/limits/minute-counts'

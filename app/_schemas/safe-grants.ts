@@ -20,6 +20,7 @@ export const safeGrantSchema = z.object({
   chainName: z.string(),
   safe: evmAddress,
   job: z.string().meta({ description: 'The job’s name.' }),
+  paymentId: z.string().optional().meta({ description: 'What the id is under which the Safe pays once, in words.' }),
   forwarder: evmAddress.nullable().meta({ description: 'Null in a quote without an owner.' }),
   state: z.enum(['granted', 'needs_review', 'not_granted', 'left', 'unknown']).meta({
     description:

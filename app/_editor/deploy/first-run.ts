@@ -4,7 +4,7 @@ import { expiryFrom } from '@/app/_features/wallet/act-time'
 import type { Quote } from '@/app/_schemas'
 import type { Hex } from '@/bricks/kit'
 import type { Graph, OwnerAct } from '@/engine/core'
-import { unsafeMethodOf } from './checks/unsafe-method'
+import { unsafeMethodOf } from '@/engine/core'
 
 type FirstRunFacts = Pick<Quote, 'schedule' | 'watch' | 'effects' | 'settlements' | 'costs' | 'substrateCosts' | 'change'>
 

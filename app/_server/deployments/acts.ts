@@ -19,6 +19,7 @@ import { addRequestFacts } from '../http/request-facts'
 import { installation } from '../installation'
 import { recordKeyOrigin } from '../owners/key-origin'
 import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
+import { otherJobWarnings } from '../safe-grants/other-jobs'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
 import { recoveryWarnings, runtimeWarnings } from './operator-views'
@@ -184,6 +185,7 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
             await readChainFacts({ content: bundle.content, terms: act.terms }),
           ),
           ...stateWarnings({ content: bundle.content, terms: act.terms }, running),
+          ...(await otherJobWarnings(bundle.content, running?.content)).filter(({ needsConfirmation }) => needsConfirmation),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await approverKeyWarnings(act.terms, running?.terms.approvers, request)),
           ...(await recoveryWarnings(act.terms)),

@@ -11,7 +11,7 @@ import {
   quorumOfTerms,
   readBundle,
 } from '@/engine/core'
-import { deliveryGasOf } from '@/engine/server'
+import { checkTokenDecimals, deliveryGasOf } from '@/engine/server'
 import { compareBundles } from '../bundles/compare-bundles'
 import { compareFeeds } from '../bundles/compare-feeds'
 import { bundleToDeploy } from '../bundles/compile'
@@ -34,6 +34,7 @@ import { readOwner } from '../owners/owners'
 import { quoteSeals, unprotectedSealWarnings } from '../owners/seals'
 import { findConsumers } from '../queries/consumer-rows'
 import { checkDraftGrants, exposureWarnings, findingWarnings, presentGrants } from '../safe-grants/check-grants'
+import { otherJobWarnings } from '../safe-grants/other-jobs'
 import { countEligible } from '../simulator/network'
 import { budgetWarnings } from './budget-warnings'
 import { assumedCostWarnings, readChainPrices } from './chain-prices'
@@ -62,7 +63,7 @@ const PRICE_MS = 1_500
 /**
  * Returns the quote for a deployment: its permissions, targets and costs.
  * @throws {Fault} `does_not_compile`, `chain_unknown`, `chain_not_writable`, `target_missing`, `act_unfit`, `anchor_missing`,
- * `target_no_feed`.
+ * `target_no_feed`, `safe_setting_wrong`, `chain_unreachable`.
  */
 export async function quote(
   { body: { graph, owner: key, deployment, calls = {}, validityMs, consumer, carriesState, ...requested } }: RouteCall<typeof routes.quote>,
@@ -78,6 +79,8 @@ export async function quote(
   const running = before && { bundle: readBundle(before.text), terms: before.act.terms }
   await checkQuotedTerms(content, requested, running?.terms)
   const replacesOwner = before !== null && owner !== null && owner.key !== before.act.owner
+  // A new owner keeps the stored bundle, even if this release compiles its graph to another.
+  if (!replacesOwner) await checkTokenDecimals({ chains: engine.chains, catalogue }, { id: bundleId, content }, running?.bundle)
   const seals = await quoteSeals(content, requested, running?.terms, { deploymentId: deployment, replacesOwner })
   const carried = carriesState && deployment && (await canCarryState(deployment, content, requested)) ? { carriesState } : {}
   const terms = { ...requested, ...seals, ...carried }
@@ -225,6 +228,7 @@ export async function quote(
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
       ...exposureWarnings(grants),
+      ...(await otherJobWarnings(content, replaced?.content, calls)),
       ...findingWarnings(grants),
       ...(watchQuote?.watch.warnings ?? pruning),
       ...overspent.flat(),

@@ -99,6 +99,7 @@ export const statuses: Readonly<Record<string, number>> = {
   run_needs_chain: 409,
   run_needs_schedule: 409,
   demo_beacon: 422,
+  safe_setting_wrong: 422,
   randomness_unsupported: 422,
   no_hook: 404,
   webhook_payload: 400,

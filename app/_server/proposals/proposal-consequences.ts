@@ -10,7 +10,8 @@ import { harmOf, type OwnerAct, readBundle } from '@/engine/core'
 import { createLruCache, type ProposalView } from '@/engine/server'
 import { termsWarnings } from '../deployments/warnings/terms-warnings'
 import { installation } from '../installation'
-import { checkDraftGrants, findingWarnings } from '../safe-grants/check-grants'
+import { checkDraftGrants, findingWarnings, usesSafe } from '../safe-grants/check-grants'
+import { otherJobWarnings } from '../safe-grants/other-jobs'
 
 /** The approver’s page polls, and comparing hundreds of feeds takes a while. */
 const cache = createLruCache<ProposedConsequence[]>(100)
@@ -40,14 +41,21 @@ export function consequencesOf(
 }
 
 /** Lists what the chain says about the Safes of a proposed upgrade. It is not cached, because their owners can change that at any time. */
-export async function safeConsequencesOf({ signed: { act } }: ProposalView, bundle: string): Promise<ProposedConsequence[]> {
+export async function safeConsequencesOf(
+  { signed: { act } }: ProposalView,
+  { before, after }: Record<'before' | 'after', { bundle: string }>,
+): Promise<ProposedConsequence[]> {
   if (act.action !== 'upgrade') return []
-  const grants = await checkDraftGrants(act.deployment, act.terms, () => readBundle(bundle).content)
+  const grants = await checkDraftGrants(act.deployment, act.terms, () => readBundle(after.bundle).content)
+  const repeats = usesSafe(act.terms) ? await otherJobWarnings(readBundle(after.bundle).content, readBundle(before.bundle).content) : []
   const balances = grants.reviews.flatMap(({ account, balances }) =>
     balances.length > 0 ? `The Safe ${account.safe} holds ${balances.join(' and ')}.` : [],
   )
   return [
-    ...findingWarnings(grants).map(({ message, needsConfirmation = false }) => ({ message, needsAcceptance: needsConfirmation })),
+    ...[...repeats, ...findingWarnings(grants)].map(({ message, needsConfirmation = false }) => ({
+      message,
+      needsAcceptance: needsConfirmation,
+    })),
     ...[...new Set(balances)].map((message) => ({ message, needsAcceptance: false })),
   ].map(({ message, needsAcceptance }) => {
     const [result, cause = ''] = splitFirstSentence(message)

@@ -110,7 +110,7 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   const { rehearsal, noRehearsal } = await viewRehearsal(proposal, request)
   const consequences = [
     ...consequencesOf(proposal, termsAct.act, comparison),
-    ...(isOpen ? await safeConsequencesOf(proposal, version.bundleText) : []),
+    ...(isOpen ? await safeConsequencesOf(proposal, comparison) : []),
     ...(rehearsal ? listRehearsedConsequences(rehearsal) : []),
   ]
   return { ...shown, comparison, consequences, rehearsal, noRehearsal }

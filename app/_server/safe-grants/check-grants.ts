@@ -5,6 +5,7 @@ import { lowerHex } from '@/bricks/kit/safe/payload'
 import { type BundleContent, type DeploymentTerms, operatorsOf, signedActSchema } from '@/engine/core'
 import {
   ANCHOR_ADDRESS,
+  describeId,
   EXPERIMENTAL_MODULE,
   forwarderAddress,
   type GrantReview,
@@ -120,13 +121,22 @@ export async function checkDraftGrants(
 }
 
 export const presentGrants = ({ forwarder, reviews }: CheckedGrants): SafeGrant[] =>
-  reviews.map(({ account: { node, chain, safe, jobName }, findings, ...review }) => ({
-    ...{ ...review, node, chain, safe, job: jobName, forwarder },
+  reviews.map(({ account, findings, ...review }) => ({
+    ...{ ...review, node: account.node, chain: account.chain, safe: account.safe, job: account.jobName, forwarder },
+    paymentId: describeId(account),
     findings: findings.map(({ code, message, remedy, file }) => ({ code, message, remedy, ...(file && { file }) })),
   }))
 
 /** These findings can cost money without any call failing. */
-const CONFIRMED_CODES = ['safe_setting_wrong', 'safe_too_wide', 'safe_job_used', 'safe_job_taken', 'safe_rules_change', 'safe_grant_left']
+const CONFIRMED_CODES = [
+  'safe_setting_wrong',
+  'safe_decimals_unknown',
+  'safe_too_wide',
+  'safe_job_used',
+  'safe_job_taken',
+  'safe_rules_change',
+  'safe_grant_left',
+]
 
 /** The findings of a draft as warnings. */
 export const findingWarnings = ({ reviews }: CheckedGrants): DeploymentWarning[] =>

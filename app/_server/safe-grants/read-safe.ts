@@ -22,6 +22,7 @@ import {
   functionTargetsOf,
   type GrantState,
   OTHER_SENDER,
+  readTokenDecimals,
   SAFE_CALLS_ADDRESS,
   type SafeFacts,
   type SafeJob,
@@ -107,6 +108,18 @@ export async function readGrantState(chain: Chain, safeJob: SafeJob): Promise<Gr
   }
 }
 
+/** Reads how many ids a job has used, and its records of some keys. @throws {Fault} if the chain cannot be read. */
+export async function readJobUse(chain: Chain, { safe, job }: SafeJob['account'], keys: readonly Hex[]) {
+  if ((await chain.code(SAFE_CALLS_ADDRESS)) === '0x') return { isGranted: false, keysUsed: 0n, records: [] }
+  const abi = safeCallsAbi
+  const [grant, done] = await Promise.all([
+    viewModule(chain, encodeFunctionData({ abi, functionName: 'grantOf', args: [safe, job] })),
+    viewModule(chain, encodeFunctionData({ abi, functionName: 'doneBy', args: [safe, job, keys] })),
+  ])
+  const [forwarder, , keysUsed] = decodeFunctionResult({ abi, functionName: 'grantOf', data: grant })
+  return { isGranted: forwarder !== zeroAddress, keysUsed, records: decodeFunctionResult({ abi, functionName: 'doneBy', data: done }) }
+}
+
 /** Reads a Safe’s balances, its approvals, and the roles of a job’s forwarder and targets. @throws {Fault} if the chain cannot be read. */
 export async function readSafeFacts(chain: Chain, job: SafeJob, forwarder: Address | null): Promise<SafeFacts> {
   const { account } = job
@@ -150,13 +163,13 @@ async function readToken(chain: Chain, token: Address, safe: Address): Promise<A
     viewWord(chain, token, encodeFunctionData({ abi, functionName: 'balanceOf', args: [safe] })),
     // An ERC-721 collection has `balanceOf` too.
     viewWord(chain, token, encodeFunctionData({ abi, functionName: 'allowance', args: [safe, token] })),
-    viewWord(chain, token, encodeFunctionData({ abi, functionName: 'decimals' })),
+    readTokenDecimals(chain, token),
     view(chain, token, encodeFunctionData({ abi, functionName: 'symbol' })),
   ])
   return {
     asset: token,
     symbol: symbol && readSymbol(symbol),
-    decimals: decimals !== null && decimals < 256n ? Number(decimals) : null,
+    decimals,
     balance: allowance === null ? null : balance,
   }
 }

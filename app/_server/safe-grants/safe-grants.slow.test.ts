@@ -1,6 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { type Address, concatHex, encodeFunctionData, erc20Abi, type Hex, keccak256, maxUint256, stringToHex, zeroAddress } from 'viem'
+import {
+  type Address,
+  concatHex,
+  encodeFunctionData,
+  erc20Abi,
+  type Hex,
+  keccak256,
+  maxUint256,
+  stringToHex,
+  toFunctionSelector,
+  toHex,
+  zeroAddress,
+} from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { checklistSchema, hex32, quoteSchema, type SafeGrant, safeGrantsSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
@@ -15,11 +27,13 @@ import { handoverDigest } from '@/engine/protocol/attest/report-digest'
 import { importBatchFile } from '@/engine/protocol/settle/safe-grant/builder.fixture'
 import { encodeHandOver, encodeOpen } from '@/engine/protocol/settle/second-generation'
 import { signersHash } from '@/engine/protocol/settle/signers'
-import { untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { bundleOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { openSafe, type TestSafe } from '@/engine/runtime/testing/safe.fixture'
 import { secondGeneration, type TestOperator, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
 import { seededKey } from '@/engine/runtime/testing/seed.fixture'
-import { depositSettings, manualCallsGraph, payListGraph, payListSettings } from '@/engine/workflow/compile/safe-calls.fixture'
+import { checkTokenDecimals } from '@/engine/server'
+import { depositSettings, graphOf, manualCallsGraph, payListGraph, payListSettings } from '@/engine/workflow/compile/safe-calls.fixture'
+import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 import { root, serveTeam } from '../team/team.fixture'
 import { checkGrants } from './check-grants'
@@ -235,7 +249,7 @@ test('a move stops the old forwarder, whose page then offers no file that would 
   expect(await grantsOf(old)).toEqual([])
 })
 
-test('a wrong Safe, token, scale or target gets no setup file', async () => {
+test('a wrong Safe, token or target gets no setup file', async () => {
   const id = await deployGranted('Wrong', payList())
   const transfer = { action: 'transfer', contract: safe.token, decimals: 6, allowance: '1000' }
   const check = async (graph: Graph) => {
@@ -243,7 +257,6 @@ test('a wrong Safe, token, scale or target gets no setup file', async () => {
     expect(kindsOf(grants)).not.toContain('setup')
     return grants[0]?.findings[0]?.message
   }
-  expect(await check(payList({ calls: [{ ...transfer, decimals: 18 }] }))).toMatch(/has 6 decimals, .* 10\^12 times too large/)
   expect(await check(payList({ calls: [{ ...transfer, contract: safe.vault }] }))).toContain('is not an ERC-20 token')
   expect(await check(manualCallsGraph(depositSettings({ ...addresses(), vault: `0x${'12'.repeat(20)}` }), { amount: '5' }))).toContain(
     'no contract at',
@@ -251,6 +264,64 @@ test('a wrong Safe, token, scale or target gets no setup file', async () => {
   for (const address of [safe.vault, `0x${'12'.repeat(20)}`]) expect(await check(payList({ safe: address }))).toContain('is not a Safe')
   await configure('setFallbackHandler', SAFE_CALLS_ADDRESS)
   expect(await check(payList())).toContain('fallback handler')
+})
+
+test('wrong decimals stop a deploy and an upgrade, and so does a change that cannot be checked', async () => {
+  const scaled = (decimals: number, more = {}) =>
+    payList({ calls: [{ action: 'transfer', contract: safe.token, decimals, allowance: '1000' }], ...more })
+  const refused = (pattern: RegExp) => ({ code: 3, errors: expect.stringMatching(pattern) })
+  expect(await tryDeploy('Scaled', scaled(18))).toMatchObject(refused(/has 6 decimals, .* 10\^12 times too large/))
+  const id = await deployGranted('Scaled', scaled(6))
+  expect(await tryDeploy('Scaled', scaled(8), '--discard-state')).toMatchObject(refused(/10\^2 times too large/))
+  const { tryCall } = chainOf()
+  const reads = vi.spyOn(chainOf(), 'tryCall')
+  // Only the quote is misled, so the act is signed and sent.
+  const sent = vi.spyOn(installation(), 'deploy')
+  const DECIMALS = toFunctionSelector('decimals()')
+  reads.mockImplementation(async (call) =>
+    call.data === DECIMALS && sent.mock.calls.length === 0 ? { ok: true, data: toHex(8, { size: 32 }) } : tryCall(call),
+  )
+  expect(await tryDeploy('Scaled', scaled(8))).toMatchObject(refused(/Brick “pay”: .*10\^2 times too large/))
+  expect(sent).toHaveBeenCalledOnce()
+
+  const check = (next: Graph, running?: Graph) =>
+    checkTokenDecimals({ chains: installation().chains, catalogue }, bundleOf(next), running && bundleOf(running))
+  await expect(check(scaled(8), scaled(8)), 'a key change keeps its bundle').resolves.toBeUndefined()
+  reads.mockRejectedValue(new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.' }))
+  await expect(check(scaled(8), scaled(6))).rejects.toMatchObject({ code: 'chain_unreachable' })
+  await expect(check(scaled(6, { maxItems: 3 }), scaled(6))).resolves.toBeUndefined()
+  await expect(check(scaled(6))).resolves.toBeUndefined()
+
+  reads.mockImplementation((call) => tryCall(call.data === DECIMALS ? { ...call, data: '0xffffffff' } : call))
+  await expect(check(scaled(8), scaled(6))).rejects.toThrow('does not state its decimals')
+  await execute(id, 'revoke')
+  expect((await deploy('Scaled', scaled(8))).errors).toContain('WARNING safe_decimals_unknown')
+})
+
+test('a list is refused under another job name until that is confirmed, but an unrelated one is not', async () => {
+  const listOf = (job: string, amount: string, more = {}) => {
+    const rows = JSON.stringify([{ id: 1, to: safe.vault, amount, ...more }])
+    return graphOf(
+      {
+        start: ['manual@1'],
+        rows: ['constant@1', { type: 'json', value: rows }],
+        pay: ['safe-calls@1', { ...payListSettings(addresses()), job }],
+      },
+      ['start.run > pay.run', 'rows.value > pay.items'],
+    )
+  }
+  const id = await deployGranted('Suppliers', listOf('Supplier payouts', '120'))
+  expect(await grantsOf(id)).toMatchObject([{ paymentId: 'The field “id” of each item' }])
+  await untilEnded(team.engine, JSON.parse((await phat('deployments', 'run', id, '--json')).out).runId, 90_000)
+  await phat('deployments', 'close', id)
+  for (const [graph, why] of [
+    [listOf('Invoices', '120'), 'from the same source'],
+    [listOf('Supplier Payouts', '7'), 'almost the same name'],
+    [listOf('Invoices', '120', { note: 'exported again' }), 'has already paid 1 of'],
+  ] as const)
+    expect(await tryDeploy('Again', graph)).toMatchObject({ code: 3, errors: expect.stringMatching(`“Supplier payouts”.*${why}`) })
+  expect((await deploy('Salaries', listOf('Salaries', '7'))).errors).not.toContain('Supplier payouts')
+  await deploy('Again', listOf('Invoices', '120'), '--discard-state')
 })
 
 test('an approver reads what a quorum could take, and what the chain says', async () => {

@@ -78,7 +78,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --require-confirmed            refuse unless every approver has confirmed their key; also with --dry-run
   --abandon-feeds                allow an upgrade that stops writing a feed
   --carry-state NEW=OLD          deploy the renamed brick NEW under its former id OLD, so that it keeps its state; repeatable
-  --discard-state                allow an upgrade that forgets which contract calls were made; the workflow may then repeat them
+  --discard-state                allow a version that forgets which calls or payments were made; the workflow may then repeat them
 
 These options set the deployment’s terms, which are the settings that the owner signs. If you leave one out, an upgrade keeps its current value.
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
@@ -111,7 +111,7 @@ These options set the deployment’s terms, which are the settings that the owne
   --state-from stored|empty|N    continue from an older or empty state, as a last resort; the workflow may repeat what it has done
                                  It signs a new version even if nothing else changes, so keep it out of CI
 
-Warnings are printed before signing, the most harmful first. They stop the command only if an upgrade would stop writing a feed, or would discard state.
+Warnings are printed before signing, the most harmful first. They stop the command only if it would stop writing a feed, discard state, or pay another job’s items again.
 If you pass --controller, --history or --state-from, you get no warning about that setting.
 If the deployment has approvers, the command only creates a proposal, and prints its link for phat approve. Repeating it prints the same link.
 With --seal, repeating it creates a new proposal. It withdraws an earlier proposal only if the two differ in nothing but the secrets that it seals again.

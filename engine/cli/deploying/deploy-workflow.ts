@@ -11,7 +11,7 @@ import { openRecovery } from './recover-deployments'
 import { sealPlan } from './seal-secrets'
 import { createSender } from './sender'
 import { withRetries } from './signed-action'
-import { refuseDiscardedState } from './state-options'
+import { refuseDiscardedState, refusePaidItems } from './state-options'
 
 export interface DeployOptions {
   /** Undefined for a dry run. */
@@ -64,7 +64,10 @@ export async function deployWorkflow(
           remedy: `${abandonedFeedWarning.remedy} To upgrade anyway, add --abandon-feeds.`,
         },
       )
-    if (!mayDiscardState) refuseDiscardedState(plan.warnings)
+    if (!mayDiscardState) {
+      refuseDiscardedState(plan.warnings)
+      refusePaidItems(plan.warnings)
+    }
     if (!plan.act || !signer) return plan
     if (plan.needsApprovals) {
       proposal = await propose(client, signer, plan.act, { graph: request.graph, ciphertexts: plan.ciphertexts })

@@ -7,9 +7,10 @@ import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { generationOf, mayCarryState, operatorsOf } from '../../protocol/deploy/terms'
 import { maxStakePha } from '../../protocol/schedule/stake'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
-import type { Client, ReplyOf } from '../../sdk/client'
+import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
+import { unsafeMethodOf } from '../../workflow/graph/unsafe-method'
 import { type BrickRename, checkCarriedState } from '../../workflow/upgrade/carry-state'
 import { checkEnclaves } from '../enclave/enclave-options'
 import type { EnclaveCheck } from '../enclave/verify-operators'
@@ -90,7 +91,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   const { bundleId, stakePha, enclave: _, ...quoted } = built
   const rewind = choices.stateFrom === undefined ? 'keep' : choices.stateFrom === 0 ? 'empty' : 'newest'
   const offered = mayCarryState(running?.terms, rewind) && { carriesState: true as const }
-  const quote = await client.quote({ body: { graph, ...quoted, ...offered, owner, ...(deployment && { deployment: deployment.id }) } })
+  const body = { graph, ...quoted, ...offered, owner, ...(deployment && { deployment: deployment.id }) }
+  const first = await client.quote({ body })
+  const calls = first.warnings.some(({ code }) => code === 'safe_ids_unchecked') && (await previewCalls(client, graph))
+  const quote = calls ? await client.quote({ body: { ...body, calls } }) : first
   if (quote.bundleId !== bundleId)
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
       remedy: 'Use the same version of phat-bricks as the installation.',
@@ -127,6 +131,18 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   const hints = running ? [] : suggestGroups(quote.costs, choices)
   const warnings = quote.warnings.filter((warning) => !isChosen(warning, choices))
   return { ...plan, terms, hints, needsApprovals, warnings, timing: quote.timing, act: act.data }
+}
+
+/** Returns the payloads of a dry run by node, unless it fails or its requests could change a source. The quote’s warning then stands. */
+async function previewCalls(client: Client, graph: Graph) {
+  if (unsafeMethodOf(graph)) return undefined
+  try {
+    const { report } = await client.dryRun({ body: { graph, committee: 1 } })
+    return report && Object.fromEntries(report.slots.map(({ node, payload }) => [node, payload]))
+  } catch (error) {
+    if (error instanceof ApiError) return undefined
+    throw error
+  }
 }
 
 /** Suggests a feed group for each chain on which it would save gas, unless the command line has decided. */

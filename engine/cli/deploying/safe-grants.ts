@@ -50,9 +50,10 @@ export async function runSafe(idOrFile: string | undefined, values: Values): Pro
   return ok ? EXIT.ok : EXIT.different
 }
 
-const formatGrant = ({ job, safe, chainName, state, balances, findings, exposure }: Grant): string[] => [
+const formatGrant = ({ job, safe, chainName, state, balances, paymentId, findings, exposure }: Grant): string[] => [
   `The job “${job}” of the Safe ${safe} on ${chainName}: ${STATES[state]}`,
   `Balance: ${balances.join(', ') || 'unknown'}`,
+  ...(paymentId ? [`Id: ${paymentId}`] : []),
   ...findings.map(({ code, message, remedy }) => `warning ${code}: ${message} ${remedy}`),
   ...(exposure.length > 0 ? ['What a dishonest quorum could do:', ...exposure.map((sentence) => `- ${sentence}`)] : []),
   '',

@@ -29,3 +29,13 @@ export function refuseDiscardedState(warnings: readonly Warning[]): void {
     remedy: remedies.join(' '),
   })
 }
+
+/** Refuses a job that may pay what another job of its Safe has paid. @throws {Fault} `safe_paid_by_other_job`. */
+export function refusePaidItems(warnings: readonly Warning[]): void {
+  const found = warnings.filter(({ code }) => code === 'safe_paid_by_other_job')
+  if (!found[0]) return
+  const messages = found.map(({ message }) => message).join(' ')
+  throw new Fault(found[0].code, `The deployment was refused, because it could repeat payments. ${messages}`, {
+    remedy: `${found[0].remedy} To deploy anyway, add --discard-state.`,
+  })
+}

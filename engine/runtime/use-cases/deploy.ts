@@ -23,6 +23,7 @@ import { checkKeyChange } from './checks/check-key-change'
 import { checkOperators } from './checks/check-operators'
 import { checkPrivateHosts, type HostAllowlist } from './checks/check-reach'
 import { checkSecrets, resolveSeals } from './checks/check-secrets'
+import { checkTokenDecimals } from './checks/check-token-decimals'
 import type { CaseDeps } from './deps'
 import type { OperatorCases } from './operators'
 import { inheritSecrets } from './proposals/inherit-secrets'
@@ -50,7 +51,7 @@ export type DeployDeps = ActDeps & Pick<OperatorCases, 'listOperators'> & { isHo
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`,
  * `bundle_altered`, `brick_unknown`, `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`,
  * `committee_too_small`, `not_running`, `secret_missing`, `secret_host`, `http_refused_address`, `operators_not_ready`, `demo_beacon`,
- * `approval_needed`, `seal_needed`, `seal_unfit`.
+ * `approval_needed`, `seal_needed`, `seal_unfit`, `safe_setting_wrong`, `chain_unreachable`.
  */
 export async function deploy(deps: DeployDeps, request: DeployRequest): Promise<{ deployment: Hex; version: number }> {
   const signed = await admitAct(deps, request.signed)
@@ -76,6 +77,7 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   await checkContracts(deps, act, bundle.content, before)
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
+  await checkTokenDecimals(deps, bundle, before ? (await loadVersion(deps, id, before.version)).bundle : undefined)
   // Only an owner can seal again, so lost ciphertexts must not block the replacement of a lost or stolen key.
   const replaced = before && formerOwnerOf(act) && (await loadVersion(deps, id, before.version)).version.signedAct.act
   const mayBeLost = (replaced && 'terms' in replaced && replaced.terms.sealed) || []

@@ -1,12 +1,11 @@
 'use client'
 import { useState } from 'react'
 import type { Tone } from '@/app/_ui/display/badge'
-import { type Graph, groupEvents } from '@/engine/core'
+import { type Graph, groupEvents, unsafeMethodOf } from '@/engine/core'
 import { stressTexts } from '../../stress/texts'
 import { type StressState, useStressTest } from '../../stress/use-stress-test'
 import { Check, CheckNote } from './check'
 import { checkTexts as texts } from './texts'
-import { unsafeMethodOf } from './unsafe-method'
 
 const TONES = { safe: 'ok', reached: 'warn', missed: 'warn', inconclusive: 'warn', incomplete: 'neutral', 'no-sources': 'neutral' } as const
 

@@ -7,7 +7,7 @@ import { safeTexts as texts } from './texts'
 const TONES = { granted: 'ok', needs_review: 'warn', not_granted: 'warn', left: 'bad', unknown: 'warn' } as const
 
 /** A grant’s state, its Safe and what that holds. */
-export function GrantFacts({ grant: { state, safe, job, chainName, forwarder, balances } }: { grant: SafeGrant }) {
+export function GrantFacts({ grant: { state, safe, job, chainName, forwarder, balances, paymentId } }: { grant: SafeGrant }) {
   return (
     <div className="flex flex-col gap-1.5">
       <p className="flex flex-wrap items-center gap-2">
@@ -28,6 +28,7 @@ export function GrantFacts({ grant: { state, safe, job, chainName, forwarder, ba
           </Fact>
         )}
         <Fact name={texts.balance}>{balances.join(', ') || texts.unknown}</Fact>
+        {paymentId && <Fact name={texts.paymentId}>{paymentId}</Fact>}
       </dl>
     </div>
   )

@@ -7,6 +7,7 @@ export const safeTexts = {
   safe: 'Safe',
   job: 'Job',
   forwarder: 'Forwarder',
+  paymentId: 'Id',
   balance: 'Balance',
   unknown: 'unknown',
   states: { granted: 'Granted', needs_review: 'Needs review', not_granted: 'Not granted', left: 'Still granted', unknown: 'Unknown' },

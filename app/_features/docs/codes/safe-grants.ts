@@ -52,7 +52,25 @@ export const safeGrantCodes: CodeGroup = {
     safe_setting_wrong: {
       title: 'A token or contract is not as configured',
       cause: 'A token has other decimals than its setting or is not an ERC-20 token, or a call’s target has no code.',
-      remedy: 'Correct the setting, and deploy again. No setup file is offered until then.',
+      remedy:
+        'Correct the setting, and deploy again. Wrong decimals stop a deploy or an upgrade. In the other cases, no setup file is offered.',
+    },
+    safe_decimals_unknown: {
+      title: 'The token does not state its decimals',
+      cause: 'The token has no decimals() function, so Token decimals cannot be checked. Wrong decimals scale every amount.',
+      remedy: 'Compare the setting with the token’s documentation. To change it later, revoke the job first.',
+    },
+    safe_paid_by_other_job: {
+      title: 'Another job pays the same items',
+      cause:
+        'Another job of this Safe has paid some of these items, reads the same source, or has almost the same name. Paid ids are kept by job name, so the new job would pay them again.',
+      remedy:
+        'Use the other job’s name to continue it. If the work is different, confirm that in the deploy sheet or with --discard-state.',
+    },
+    safe_ids_unchecked: {
+      title: 'The items were not compared with another job’s',
+      cause: 'Another job of this Safe makes similar payments. No dry run has shown this workflow’s ids, or the chain could not be read.',
+      remedy: 'Make a dry run before you deploy, or check yourself that the source lists nothing that the other job has paid.',
     },
     safe_other_signers: {
       title: 'Others can sign for the forwarder',

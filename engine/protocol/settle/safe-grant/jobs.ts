@@ -4,10 +4,12 @@ import { safeCallsAbi } from '../../../contracts/abi.gen'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { accountOf } from '../../../workflow/compile/accounts'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
+import { type PaymentId, paymentIdOf } from '../../../workflow/compile/payment-id'
 
 /** A step that makes calls from a Safe. */
 export interface StepAccount extends SettleAccount {
   node: string
+  paymentId?: PaymentId | undefined
 }
 
 /** A job that some version of a deployment has. */
@@ -30,7 +32,7 @@ export interface Approval {
 export const listAccounts = (content: Pick<BundleContent, 'plan' | 'types' | 'settlements'>, catalogue: Catalogue): StepAccount[] =>
   content.settlements.flatMap((point) => {
     const account = point.account && accountOf(content, catalogue, point.node)
-    return account ? { ...account, node: point.node } : []
+    return account ? { ...account, node: point.node, paymentId: paymentIdOf(content, catalogue, point.node) } : []
   })
 
 export const isSameSafe = (a: SettleAccount, b: SettleAccount): boolean => a.chain === b.chain && a.safe === b.safe

@@ -4,7 +4,14 @@ import { describeExposure } from './exposure'
 import { formatAsset, type GrantFile, type GrantFileKind, type GrantFinding, type GrantState, type JobFacts, type SafeFacts } from './facts'
 import { compareGrant } from './grant-findings'
 import { approvalsOf, isSameApproval, isSameSafe, rulesHashOf, type SafeJob, type StepAccount } from './jobs'
-import { describeApprovals, findBypasses, findEmptyBalances, findOtherSigners, findWrongSettings } from './safe-findings'
+import {
+  describeApprovals,
+  findBypasses,
+  findEmptyBalances,
+  findOtherSigners,
+  findUnstatedDecimals,
+  findWrongSettings,
+} from './safe-findings'
 import { revokeTransaction, setupTransactions, zeroApprovalTransaction } from './transactions'
 
 /** A job with what its chain says. `facts` is null if any read failed, or if the check had no reads left for it. */
@@ -93,7 +100,7 @@ function judgeJobInUse(job: ReadJob, facts: JobFacts, onSafe: readonly ReadJob[]
     ...obstacles,
     // A setup file would grant a wrong token or scale, or grant to the wrong signers.
     ...(obstacles.length > 0 ? differences.map(withoutFile) : differences),
-    ...(context.isDraft ? listDraftFindings(job, facts) : []),
+    ...(context.isDraft ? [...listDraftFindings(job, facts), ...findUnstatedDecimals(account, facts)] : []),
     ...excesses,
     ...findEmptyBalances(account, facts),
   ]

@@ -10,18 +10,34 @@ export function findWrongSettings({ allowances }: SettleAccount, { assets, targe
     const known = assets.find((one) => one.asset === asset)
     if (!known || known.balance === null) return wrong(`token ${asset}`, `${asset} is not an ERC-20 token on this chain.`, checkAddress)
     if (known.decimals === null || known.decimals === decimals) return []
-    const error = `10^${Math.abs(decimals - known.decimals)} times too ${decimals > known.decimals ? 'large' : 'small'}`
-    return wrong(
-      `decimals ${asset}`,
-      `The token ${asset} has ${known.decimals} decimals, but Token decimals is ${decimals}. Every amount and the allowance would be ${error}.`,
-      `Set Token decimals to ${known.decimals}, and deploy the corrected workflow.`,
-    )
+    const { message, remedy } = describeWrongDecimals({ asset, decimals }, known.decimals)
+    return wrong(`decimals ${asset}`, message, remedy)
   })
   const contracts = targets
     .filter(({ address, hasCode }) => !hasCode && !allowances.some(({ asset }) => asset === address))
     .map(({ address }) => wrong(`code ${address}`, `There is no contract at ${address}, so a call to it fails.`, checkAddress))
   return [...tokens, ...contracts]
 }
+
+/** Says what follows from a setting that differs from the decimals which its token states. */
+export function describeWrongDecimals({ asset, decimals }: { asset: Address; decimals: number }, stated: number) {
+  const error = `10^${Math.abs(decimals - stated)} times too ${decimals > stated ? 'large' : 'small'}`
+  return {
+    message: `The token ${asset} has ${stated} decimals, but Token decimals is ${decimals}. Every amount and the allowance would be ${error}.`,
+    remedy: `Set Token decimals to ${stated}, and deploy the corrected workflow.`,
+  }
+}
+
+/** Finds the tokens whose decimals cannot be checked. */
+export const findUnstatedDecimals = ({ allowances }: SettleAccount, { assets }: SafeFacts): GrantFinding[] =>
+  allowances
+    .filter(({ asset }) => assets.some((one) => one.asset === asset && one.balance !== null && one.decimals === null))
+    .map(({ asset, decimals }) => ({
+      code: 'safe_decimals_unknown',
+      key: `unstated ${asset}`,
+      message: `The token ${asset} does not state its decimals, so they cannot be checked. An amount of 1 is sent as ${10n ** BigInt(decimals)} base units.`,
+      remedy: 'Compare Token decimals with the token’s documentation.',
+    }))
 
 const OTHER_SIGNERS = {
   earlier: [

@@ -1,4 +1,6 @@
-import { expandGraph, type Graph, requestsIn } from '@/engine/core'
+import { expandGraph } from './custom/expand'
+import type { Graph } from './graph'
+import { requestsIn } from './requests'
 
 /** Returns the first HTTP method other than GET and HEAD that HTTP fetch or Sources uses. GraphQL also posts, but refuses mutations. */
 export const unsafeMethodOf = (graph: Graph): string | undefined =>

@@ -1,0 +1,103 @@
+import type { Hex } from 'viem'
+import type { DeploymentWarning } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { decodeSafePayload, type SafePayload } from '@/bricks/kit/safe/payload'
+import { type BundleContent, readBundle } from '@/engine/core'
+import {
+  derivesSameIds,
+  hashCalls,
+  hasSimilarName,
+  isSameJob,
+  isSameSafe,
+  listAccounts,
+  makesSimilarCalls,
+  type StepAccount,
+  type VersionJob,
+} from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { database } from '../database'
+import { installation } from '../installation'
+import { readJobUse } from './read-safe'
+
+interface OtherJob extends VersionJob {
+  deployment: string
+  isInUse: boolean
+}
+
+/**
+ * Warns if a version’s new job would pay what another job of its Safe has paid, because the module keeps ids by job name. `calls` are a
+ * dry run’s payloads by node, which show the ids. The jobs of the running version are left to the check of upgrades.
+ */
+export async function otherJobWarnings(
+  content: BundleContent,
+  running: BundleContent | undefined,
+  calls: Readonly<Record<string, Hex>> = {},
+): Promise<DeploymentWarning[]> {
+  const accounts = listAccounts(content, catalogue)
+  const kept = running ? listAccounts(running, catalogue) : []
+  const warnings: DeploymentWarning[] = []
+  for (const account of accounts) {
+    if (!account.ids || kept.some((one) => isSameJob(one, account))) continue
+    const payload = Object.hasOwn(calls, account.node) ? calls[account.node] : undefined
+    const items = payload && decodeSafePayload(payload)?.items
+    const others = (await findJobsOfSafe(account)).filter((other) => ![...accounts, ...kept].some((own) => isSameJob(own, other.account)))
+    const byJob = [...new Set(others.map((other) => other.account.job))].map((job) => others.filter((other) => other.account.job === job))
+    warnings.push(...(await Promise.all(byJob.map((versions) => compareJobs({ content, account }, versions, items)))).flat())
+  }
+  return warnings
+}
+
+/** The module cannot list a Safe’s jobs, so they are taken from all versions that name the Safe, newest first. Closed deployments count. */
+async function findJobsOfSafe(own: StepAccount): Promise<OtherJob[]> {
+  const rows = await database().deploymentVersion.findMany({
+    where: { bundle: { text: { contains: own.safe } } },
+    select: {
+      n: true,
+      bundle: { select: { text: true } },
+      deployment: { select: { name: true, status: true, versions: { select: { n: true }, orderBy: { n: 'desc' }, take: 1 } } },
+    },
+    orderBy: { createdMs: 'desc' },
+  })
+  return rows.flatMap(({ n, bundle, deployment: { name, status, versions } }) => {
+    const { content } = readBundle(bundle.text)
+    return listAccounts(content, catalogue)
+      .filter((account) => account.ids && isSameSafe(account, own))
+      .map((account) => ({ content, account, deployment: name, isInUse: status !== 'closed' && n === versions[0]?.n }))
+  })
+}
+
+async function compareJobs(job: VersionJob, versions: OtherJob[], items: SafePayload['items'] | undefined): Promise<DeploymentWarning[]> {
+  const similar = versions.filter((other) => hasSimilarName(job, other) || makesSimilarCalls(job, other))
+  const [other] = similar
+  const chain = installation().chains.get(job.account.chain)
+  if (!other || !chain) return []
+  // An unreadable job counts as used, so that an outage asks for a confirmation instead of hiding the risk.
+  const use = await readJobUse(chain, other.account, items?.map(({ key }) => key) ?? []).catch((error: unknown) => {
+    if (error instanceof Fault) return undefined
+    throw error
+  })
+  if (use?.keysUsed === 0n && !(use.isGranted && similar.some(({ isInUse }) => isInUse))) return []
+
+  const isSameList = similar.some((one) => derivesSameIds(job, one, catalogue))
+  // Unrelated lists may both number their rows from 1, so an id counts only if it was paid with the same calls.
+  const paid = items?.filter(({ calls }, index) => use?.records[index]?.callsHash === hashCalls(calls)).length ?? 0
+  const { jobName } = other.account
+  const subject = `The job “${jobName}” of this Safe, from the deployment “${other.deployment}”,`
+  const used = !use
+    ? 'may have paid ids'
+    : use.keysUsed === 0n
+      ? 'is granted'
+      : `has paid ${use.keysUsed} ${use.keysUsed === 1n ? 'id' : 'ids'}`
+  const remedy = `To continue that job, set Job name to “${jobName}”. Otherwise make sure that the source offers nothing that it pays.`
+  const risk = `Paid ids are kept by job name, so “${job.account.jobName}” would pay the same items again.`
+  if (paid > 0 || isSameList || hasSimilarName(job, other)) {
+    const likeness = isSameList ? 'takes its ids from the same source' : 'has almost the same name'
+    const finding = paid > 0 ? `has already paid ${paid} of this workflow’s items` : `${used}, and ${likeness}`
+    return [{ code: 'safe_paid_by_other_job', message: `${subject} ${finding}. ${risk}`, remedy, needsConfirmation: true }]
+  }
+  // The ids of future messages and events cannot be compared.
+  const source = job.content.plan.steps.find(({ id }) => id === job.account.paymentId?.main.node)
+  if ((items && use) || !source || source.kind === 'trigger') return []
+  const message = `${subject} ${used}, and was not compared with this workflow’s items. That needs a successful dry run, and a chain that responds.`
+  return [{ code: 'safe_ids_unchecked', message, remedy }]
+}
