@@ -10,6 +10,8 @@ import { provideVersion } from './provide-version.mjs'
 
 const RELEASE = 'ea396256'
 const COMPARING_BENCHMARKS = ['burst', 'engine', 'feeds', 'memory', 'start', 'storage', 'webhook']
+// The claims of `RELEASE` use other tables, so they are only compared with a version that is named.
+if (process.env.PHAT_BENCH_BESIDE) COMPARING_BENCHMARKS.push('claims')
 
 const root = path.resolve(import.meta.dirname, '..')
 // Whether a file is a benchmark. A file with exports is shared code instead.

@@ -1,7 +1,10 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
 import { type Cost, openBacklog } from '../runtime/coordinator/backlog.fixture'
-import { print, whole } from './print'
+import { print, quantile, whole } from './print'
 
-// What Postgres spends on claiming 16 runs, by the size and shape of the backlog. Each ratio is to the smallest backlog.
+// What Postgres spends on claiming 16 runs, by the size and shape of the backlog. Each factor (×) is to the smallest backlog, and each
+// ratio to the version in PHAT_BENCH_BESIDE.
 const SIZES = [500, 50_000]
 const SHAPES = [
   { name: 'one deployment', maxDeployments: 1, floodShare: 0 },
@@ -10,6 +13,10 @@ const SHAPES = [
 ]
 const SAMPLES = 21
 const MANY_CLAIMS = 300
+
+const otherMigrations = process.env.PHAT_BENCH_BESIDE && path.join(process.env.PHAT_BENCH_BESIDE, 'prisma/migrations')
+const beside = otherMigrations && existsSync(path.join(otherMigrations, '20261227010000_indexed_claims')) ? otherMigrations : undefined
+if (otherMigrations && !beside) console.log('The other version claims runs from other tables, so it is not measured.')
 
 type Backlog = Awaited<ReturnType<typeof openBacklog>>
 
@@ -21,42 +28,64 @@ const CONDITIONS: Record<string, (backlog: Backlog) => unknown> = {
   'all waiting for 3 minutes': (backlog) => backlog.advanceClock(180_000),
 }
 
-for (const { name, maxDeployments, floodShare } of SHAPES) {
-  const results: { condition: string; runs: number; cost: Cost }[] = []
-  for (const runs of SIZES) {
-    const backlog = await openBacklog({ runs: runs * (1 - floodShare), deployments: Math.min(runs, maxDeployments) })
-    try {
-      if (floodShare > 0) await backlog.add(await backlog.deploy('flood', 1, 5_000), runs * floodShare)
-      for (const [condition, apply] of Object.entries(CONDITIONS)) {
-        await apply(backlog)
-        results.push({ condition, runs, cost: await backlog.medianCost(SAMPLES) })
-      }
-    } finally {
-      await backlog.close()
-    }
+/** Opens a backlog for each version, this one first, and closes them after `work`. */
+async function withBacklogs(size: Parameters<typeof openBacklog>[0], work: (backlogs: Backlog[]) => Promise<void>) {
+  const backlogs: Backlog[] = []
+  try {
+    backlogs.push(await openBacklog(size))
+    if (beside) backlogs.push(await openBacklog(size, beside))
+    await work(backlogs)
+  } finally {
+    for (const backlog of backlogs) await backlog.close()
   }
+}
+
+const versionRatios: number[] = []
+
+/** Returns this version’s median cost, and a remark on the other’s. The versions take turns, because a machine’s speed varies. */
+async function measure(backlogs: readonly Backlog[], sample: (backlog: Backlog) => Promise<Cost>) {
+  const samples: Cost[][] = backlogs.map(() => [])
+  for (let n = 0; n < SAMPLES; n++) for (const [at, backlog] of backlogs.entries()) samples[at]?.push(await sample(backlog))
+  const median = (at: number, key: keyof Cost) => quantile(samples[at]?.map((cost) => cost[key]) ?? [], 0.5)
+  const cost = { ms: median(0, 'ms'), buffers: median(0, 'buffers') }
+  if (!beside) return { cost, comparison: '' }
+  const ratio = cost.ms / median(1, 'ms')
+  versionRatios.push(ratio)
+  return { cost, comparison: `; the other version: ${median(1, 'ms').toFixed(2)} ms, ratio ${ratio.toFixed(2)}` }
+}
+
+for (const { name, maxDeployments, floodShare } of SHAPES) {
+  const results: { condition: string; runs: number; cost: Cost; comparison: string }[] = []
+  for (const runs of SIZES)
+    await withBacklogs({ runs: runs * (1 - floodShare), deployments: Math.min(runs, maxDeployments) }, async (backlogs) => {
+      if (floodShare > 0) for (const backlog of backlogs) await backlog.add(await backlog.deploy('flood', 1, 5_000), runs * floodShare)
+      for (const [condition, apply] of Object.entries(CONDITIONS)) {
+        for (const backlog of backlogs) await apply(backlog)
+        results.push({ condition, runs, ...(await measure(backlogs, (backlog) => backlog.medianCost(1))) })
+      }
+    })
   for (const condition of Object.keys(CONDITIONS)) {
     console.log(`${name}, ${condition}`)
     let smallest: Cost | undefined
-    for (const { runs, cost } of results.filter((result) => result.condition === condition)) {
+    for (const { runs, cost, comparison } of results.filter((result) => result.condition === condition)) {
       smallest ??= cost
       const buffers = `${whole(cost.buffers)} buffers, ${(cost.buffers / smallest.buffers).toFixed(2)} ×`
-      print(`  ${whole(runs)} waiting`, `${cost.ms.toFixed(2)} ms`, `${(cost.ms / smallest.ms).toFixed(2)} ×; ${buffers}`)
+      print(`  ${whole(runs)} waiting`, `${cost.ms.toFixed(2)} ms`, `${(cost.ms / smallest.ms).toFixed(2)} ×; ${buffers}${comparison}`)
     }
   }
 }
 
-const idle = await openBacklog({ runs: 0, deployments: 1 })
-try {
+await withBacklogs({ runs: 0, deployments: 1 }, async (backlogs) => {
   const printMedian = async (name: string) => {
-    const costs: Cost[] = []
-    while (costs.length < SAMPLES) costs.push(await idle.claim())
-    const median = costs.sort((a, b) => a.ms - b.ms)[SAMPLES >> 1]
-    print(name, `${median?.ms.toFixed(2)} ms`, `${median?.buffers} buffers`)
+    const { cost, comparison } = await measure(backlogs, (backlog) => backlog.claim())
+    print(name, `${cost.ms.toFixed(2)} ms`, `${cost.buffers} buffers${comparison}`)
   }
   await printMedian('a poll that finds no run')
-  await idle.add(await idle.deploy('single', 1, 100), 1)
+  for (const backlog of backlogs) await backlog.add(await backlog.deploy('single', 1, 100), 1)
   await printMedian('a poll that finds one run')
-} finally {
-  await idle.close()
+})
+
+if (beside) {
+  const ratioAt = (q: number) => quantile(versionRatios, q).toFixed(2)
+  print('median ratio to the other version', ratioAt(0.5), `from ${ratioAt(0)} to ${ratioAt(1)}`)
 }

@@ -12,7 +12,7 @@ export interface TestDatabase {
   drop(): Promise<void>
 }
 
-const migrationsDir = path.resolve(import.meta.dirname, '../../../prisma/migrations')
+const MIGRATIONS_DIR = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 // The key of an advisory lock. Its value is arbitrary, but must be the same in every test process.
 const TEMPLATE_LOCK = 5_108_113
 
@@ -29,7 +29,7 @@ const databaseUrlOn = (server: string) => (database: string) => {
   return url.toString()
 }
 
-function templateName(): string {
+function templateName(migrationsDir: string): string {
   const hash = createHash('sha256')
   for (const entry of readdirSync(migrationsDir, { recursive: true, encoding: 'utf8' }).sort()) {
     if (entry.endsWith('.sql')) hash.update(entry).update(readFileSync(path.join(migrationsDir, entry)))
@@ -51,9 +51,9 @@ export async function shiftDatabaseClock(url: string): Promise<void> {
 }
 
 /** Creates a fresh, migrated database in milliseconds by copying a template. The first caller creates and migrates the template. */
-export async function createTestDatabase(server = testDatabaseServer()): Promise<TestDatabase> {
+export async function createTestDatabase(server = testDatabaseServer(), migrationsDir = MIGRATIONS_DIR): Promise<TestDatabase> {
   const urlOf = databaseUrlOn(server)
-  const template = templateName()
+  const template = templateName(migrationsDir)
   const name = `test_${randomUUID().replaceAll('-', '')}`
   const admin = await connect(server)
   try {

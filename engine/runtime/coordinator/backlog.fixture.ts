@@ -20,9 +20,10 @@ const explainedSchema = z.tuple([z.object({ 'QUERY PLAN': z.tuple([z.object({ Pl
 /**
  * Creates a database in which `runs` new runs wait, spread evenly over `deployments`. Its tables were empty when they were last analysed,
  * and are never vacuumed. One session acts as an engine, and every run that it finishes is replaced, so the backlog keeps its size.
+ * `migrationsDir` gives it the schema of another version.
  */
-export async function openBacklog({ runs, deployments }: { runs: number; deployments: number }) {
-  const database = await createTestDatabase()
+export async function openBacklog({ runs, deployments }: { runs: number; deployments: number }, migrationsDir?: string) {
+  const database = await createTestDatabase(undefined, migrationsDir)
   const client = await connect(database.url)
   for (const table of TABLES) await client.query(`alter table ${table} set (autovacuum_enabled = off)`)
   await client.query(`vacuum analyze ${TABLES.join(', ')}`)
