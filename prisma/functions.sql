@@ -263,8 +263,8 @@ CREATE OR REPLACE FUNCTION public.blocks_later_runs(r run)
  LANGUAGE sql
  IMMUTABLE
 AS $function$
-  SELECT r."ended_ms" IS NULL AND NOT r."released" AND (r."waits_for" = ANY('{write_result,effect_attempt,effect_retry}')
-    OR r."kind" = 'call_retry' AND r."status" = 'due' AND (r."waits_for" IS NOT NULL OR r."turn" = 'waiting')) IS NOT TRUE
+  SELECT r."ended_ms" IS NULL AND NOT r."released" AND NOT has_only_effects_left(r)
+    AND (r."kind" = 'call_retry' AND r."status" = 'due' AND (r."waits_for" IS NOT NULL OR r."turn" = 'waiting')) IS NOT TRUE
 $function$;
 
 -- Defined in 20270102095000_run_states
@@ -725,6 +725,15 @@ AS $function$
 BEGIN
   RETURN EXISTS (SELECT FROM "run" r WHERE "deployment_id" = deployment AND blocks_later_runs(r));
 END $function$;
+
+-- Defined in 20270102095000_run_states
+CREATE OR REPLACE FUNCTION public.has_only_effects_left(r run)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT (r."waits_for" = ANY('{write_result,effect_attempt,effect_retry}')) IS TRUE
+$function$;
 
 -- Defined in 20261229051000_deleted_runs
 CREATE OR REPLACE FUNCTION public.is_dated_trigger(trigger_key text, due_ms bigint)

@@ -58,5 +58,9 @@ export const runStateSchema = z.discriminatedUnion('status', [
 ])
 export type RunState = z.output<typeof runStateSchema>
 
+/** Whether a settling run has no report left to send or to follow. In SQL it is `has_only_effects_left`. */
+export const hasOnlyEffectsLeft = ({ waitsFor }: Pick<RunState, 'waitsFor'>): boolean =>
+  waitsFor === 'write_result' || waitsFor === 'effect_attempt' || waitsFor === 'effect_retry'
+
 /** The statuses in which an owner may cancel a run, because nothing has been sent to a chain and no effect is due. */
 export const CANCELLABLE: readonly RunStatus[] = ['due', 'observing', 'attesting']

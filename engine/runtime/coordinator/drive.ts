@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../interfaces'
 import { isKeptBy, isPausing } from '../../protocol/deploy/transfer'
-import { RUN_KINDS } from '../../protocol/record/run-status'
+import { hasOnlyEffectsLeft, RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
@@ -27,7 +27,7 @@ export async function driveRun(deps: RuntimeDeps, run: RunRecord): Promise<void>
   if (run.waitsFor === 'owner') return void (await advanceRun(deps, { run: run.id, from: ['observing'], wakeMs: null }))
   const attestedRun = await runUntilAttested(deps, await withVersion(deps, run))
   if (!attestedRun || (await performSingleEffect(deps, attestedRun))) return
-  const hasReportsToSend = attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null
+  const hasReportsToSend = attestedRun.run.status === 'settling' && !hasOnlyEffectsLeft(attestedRun.run)
   const hasEndedIncomplete = ['failed', 'partly_settled', 'cancelled'].includes(attestedRun.run.status)
   const held = hasReportsToSend ? await uploadBeforeSettling(deps, attestedRun) : null
   const times = held

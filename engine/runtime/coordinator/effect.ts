@@ -6,6 +6,7 @@ import { dueEffects } from '../../protocol/attest/tail-result'
 import { isOperator, type WorkerCard } from '../../protocol/committee/committee'
 import { MAX_EFFECT_AGE_MS, MAX_RETRYING_EFFECTS, OVERFLOW_RETRY_WINDOW_MS } from '../../protocol/record/effect-limits'
 import type { NewRunEvent } from '../../protocol/record/events'
+import { hasOnlyEffectsLeft } from '../../protocol/record/run-status'
 import { nextAttemptMs } from '../async/retry-schedule'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
@@ -45,7 +46,7 @@ export function memberFor(run: Hex, members: readonly WorkerCard[], tries: numbe
  * must be claimed again in Unix ms, or null. The schedule of retries is in the database, so no process waits for one.
  */
 export async function performEffects(deps: RuntimeDeps, loaded: AttestedRun): Promise<number | null> {
-  const { id, retryingSinceMs } = loaded.run
+  const { id } = loaded.run
   const before = await deps.store.effects(id)
   if (before.length === 0) return null
   const awaited = before.filter((row) => row.status === 'pending' && isWriteRow(loaded.bundle, row))
@@ -53,7 +54,7 @@ export async function performEffects(deps: RuntimeDeps, loaded: AttestedRun): Pr
   const isDecided = checks.includes(null)
   const rows = isDecided ? await deps.store.effects(id) : before
   const { nextMs, isOnlyWaiting } = await attemptDueEffects(deps, loaded, rows)
-  if (retryingSinceMs === null || isDecided || !isOnlyWaiting) await finishIfSettled(deps, id)
+  if (!hasOnlyEffectsLeft(loaded.run) || isDecided || !isOnlyWaiting) await finishIfSettled(deps, id)
   const times = [nextMs, ...checks].filter((time) => time !== null)
   return times.length > 0 ? Math.min(...times) : null
 }

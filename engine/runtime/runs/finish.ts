@@ -5,7 +5,7 @@ import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
-import { RUN_KINDS } from '../../protocol/record/run-status'
+import { hasOnlyEffectsLeft, RUN_KINDS } from '../../protocol/record/run-status'
 import type { RunEnd } from '../../protocol/record/statuses'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../workflow/compile/resolve'
@@ -167,7 +167,7 @@ async function finishEffects(deps: RuntimeDeps, signed: SignedRun, outcome: Tail
     const awaitsWrite = pending.some((row) => isWriteRow(bundle, row))
     const waitsFor = pending.some(({ tries }) => tries > 0) ? 'effect_retry' : awaitsWrite ? 'write_result' : 'effect_attempt'
     // The reports have just become final, so the steps after them need not wait for the next check.
-    const isResultDue = run.retryingSinceMs === null && awaitsWrite
+    const isResultDue = !hasOnlyEffectsLeft(run) && awaitsWrite
     const wake = isResultDue && { wakeMs: retryingSinceMs }
     await advanceRun(deps, { run: run.id, from: ['settling'], waitsFor, retryingSinceMs, reason, ...wake, ...statesToStore(run, outcome) })
     return false
@@ -203,7 +203,7 @@ function verdictOf({ catalogue }: RuntimeDeps, { bundle }: LoadedRun, outcome: T
 }
 
 /** A run whose effects are being retried has already stored its state and let later runs start, so it must not store it again. */
-const statesToStore = (run: RunRecord, outcome: TailResult) => (run.retryingSinceMs === null ? statesOf(outcome, run.prepared) : {})
+const statesToStore = (run: RunRecord, outcome: TailResult) => (hasOnlyEffectsLeft(run) ? {} : statesOf(outcome, run.prepared))
 
 async function endByVerdict(
   deps: RuntimeDeps,

@@ -48,11 +48,16 @@ ALTER TABLE "run" ADD CONSTRAINT "run_state_check" CHECK (
   AND "status" || '/' || "waits_for" = ANY('{due/precondition,observing/precondition,observing/owner,settling/relayer,settling/write_result,settling/effect_attempt,settling/effect_retry}')
 ) NOT VALID;
 
+-- Whether a settling run has no report left to send or to follow.
+CREATE FUNCTION has_only_effects_left(r "run") RETURNS BOOLEAN LANGUAGE sql IMMUTABLE AS $$
+  SELECT (r."waits_for" = ANY('{write_result,effect_attempt,effect_retry}')) IS TRUE
+$$;
+
 -- Whether a run holds up its deployment's later runs. A call's retry does so only once it has started, because it can wait for days.
 -- The planner inlines this function, so its first condition matches "run_unended_idx". It must stay in SQL, without STRICT or SET.
 CREATE FUNCTION blocks_later_runs(r "run") RETURNS BOOLEAN LANGUAGE sql IMMUTABLE AS $$
-  SELECT r."ended_ms" IS NULL AND NOT r."released" AND (r."waits_for" = ANY('{write_result,effect_attempt,effect_retry}')
-    OR r."kind" = 'call_retry' AND r."status" = 'due' AND (r."waits_for" IS NOT NULL OR r."turn" = 'waiting')) IS NOT TRUE
+  SELECT r."ended_ms" IS NULL AND NOT r."released" AND NOT has_only_effects_left(r)
+    AND (r."kind" = 'call_retry' AND r."status" = 'due' AND (r."waits_for" IS NOT NULL OR r."turn" = 'waiting')) IS NOT TRUE
 $$;
 
 CREATE OR REPLACE FUNCTION has_active_run(deployment text)

@@ -165,7 +165,7 @@ const OPEN_RUNS = Prisma.sql`select phase, id as "runId", created_ms as "created
     coalesce((select created_ms from agreement where run_id = r.id and phase <> 'agreeing'),
       (select max(at_ms) from event where run_id = r.id and type = 'committee.ready' and r.turn is not null), r.created_ms) as "sinceMs"
   from (select distinct on (phase) id, created_ms, turn,
-      case when status <> 'settling' then 'agreeing' when retrying_since_ms is not null then 'retrying'
+      case when status <> 'settling' then 'agreeing' when has_only_effects_left(run) then 'retrying'
         when mined_seq = last_seq then 'finality'
         when (select bool_or(status = 'included') and bool_and(status in ('included', 'final')) from settlement where run_id = run.id)
         then 'finality' else 'settling' end as phase

@@ -115,7 +115,7 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
     const [row] = await sql.ask<{ id: string; sentMs: bigint }>(
       'last_pending_write',
       `select id, sent_ms as "sentMs" from run where deployment_id = $1 and status = 'settling' and sent_ms is not null
-         and retrying_since_ms is null order by created_ms desc, number desc limit 1`,
+         and not has_only_effects_left(run) order by created_ms desc, number desc limit 1`,
       [deployment],
     )
     return row ? { run: toHex(row.id), sentMs: Number(row.sentMs) } : null
@@ -125,7 +125,7 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       'runs_with_recent_writes',
       `select id from (
          select id, number, report_ms, created_ms from run r where deployment_id = $1 and status = 'settling'
-           and ((wake_ms is not null and retrying_since_ms is null)
+           and ((wake_ms is not null and not has_only_effects_left(r))
              or (select bool_or(s.status not in ('included', 'final') or s.updated_ms >= $2) from settlement s where s.run_id = r.id))
          union all select id, number, report_ms, created_ms from run where $4 and deployment_id = $1 and ended_ms >= $2
            and coalesce(deadline_ms, created_ms) >= $2 and status in ('settled', 'partly_settled') and cleared_ms is null and not pinned

@@ -223,7 +223,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
       const [row] = await sql.ask<{ unmined: boolean; unsent: boolean }>(
         'earlier_deliveries',
         `with settling as (select id, number, wake_ms, waits_for from run
-           where deployment_id = $2 and status = 'settling' and retrying_since_ms is null and number <= $3)
+           where deployment_id = $2 and status = 'settling' and not has_only_effects_left(run) and number <= $3)
          select exists (select from settling r join settlement s on s.run_id = r.id where s.chain = $1
            and (s.status in ('signed', 'broadcast') or (s.status = 'reverted' and r.number < $3 and r.wake_ms is not null))) as unmined,
            exists (select from settling where number < $3 and wake_ms is not null and waits_for = 'relayer') as unsent`,

@@ -111,7 +111,7 @@ export const createSubstrateStore = (db: Database): SubstrateStore => ({
     const rows = await db.$queryRaw`select r.id from run r where r.deployment_id = ${deploymentId} and r.ended_ms is null and r.id <> ${run}
       and r.created_ms <= ${observedAtMs}::bigint and ((r.status in ('observing', 'attesting') and blocks_later_runs(r))
         or (r.status = 'due' and r.number < (select number from run where id = ${run}))
-        or (r.status = 'settling' and r.retrying_since_ms is null and r.wake_ms is not null
+        or (r.status = 'settling' and not has_only_effects_left(r) and r.wake_ms is not null
           and not exists (select from settlement s where s.run_id = r.id and s.chain = ${chain}))) limit 1`
     return idsSchema.parse(rows).length > 0
   },

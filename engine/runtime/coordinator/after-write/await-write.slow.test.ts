@@ -220,6 +220,11 @@ test('a result that stays unknown and a message that is given up become open ite
   await engine.api().resendEffect(owner.key, run, 'harvest')
   await step()
   expect([await statusOf(run), await itemsOf(run)]).toMatchObject(['partly_settled', [{ reason: expect.stringContaining('404') }]])
+  await engine.api().dismissOpenItems(owner.key, subject.deployment, { runId: run, slot: (await itemsOf(run))[0].slot })
+  expect(await itemsOf(run)).toEqual([])
+  await engine.api().resendEffect(owner.key, run, 'good')
+  await step()
+  expect(await itemsOf(run)).toMatchObject([{ reason: expect.stringContaining('404') }])
   receiverStatus = 200
   await engine.api().resendEffect(owner.key, run, 'good')
   await step()
