@@ -1,4 +1,4 @@
-import { defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
+import { type Brick, defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
 import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
 import { columnsOf } from '../kit/confirmed/describe'
 import { openCsv } from '../kit/confirmed/open-csv'
@@ -7,6 +7,7 @@ import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
 import { type CsvConfig, csvConfig } from './config'
 import { foldText } from './header'
+import { readPayRows } from './pay-rows'
 import { selectFromTable } from './select'
 import { readTable } from './table'
 
@@ -86,7 +87,7 @@ const replaced: VersionDifference<CsvConfig> = {
       : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
 }
 
-export default withConfirmedSource(
+const released = withConfirmedSource(
   { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] },
   {
     port: 'value',
@@ -98,6 +99,47 @@ export default withConfirmedSource(
         : undefined,
   },
 )
+
+const ROW_RULES = { ...STRICT_RULES, comparesExactly: true, keepsMixedSigns: true } as const
+
+const readRows = readingWith(ROW_RULES, (context: ExecuteContext<CsvConfig, never>, reading) => {
+  const { config, inputs, workflow } = context
+  return workflow?.paidFields && inputs.value !== null
+    ? readPayRows(documentText(inputs.value), config, workflow.paidFields, reading)
+    : read(context, reading)
+})
+
+const outputsRows = ({ column, confirmed }: Record<string, unknown>): boolean => column === '' && confirmed === undefined
+
+const DROPS_SIGNS =
+  'This version drops currency signs, so that ¥5000 among dollars becomes 5000, and takes a pay list that is cut off as complete; version 5 does neither.'
+
+const { earlier = [], ...fourth } = released
+
+/** Version 5 differs only where it outputs all rows as JSON. */
+const newest: Brick = {
+  ...fourth,
+  version: 5,
+  earlier: [...earlier, fourth].map((old) => ({
+    ...old,
+    replaced: {
+      differs: (config, ...rest) => old.replaced?.differs(config, ...rest) ?? (outputsRows(config) ? DROPS_SIGNS : undefined),
+    },
+  })),
+  data: {
+    ...fourth.data,
+    readPayRows: (config, text, fields, explain) =>
+      readPayRows(documentText(text), csvConfig.parse(config), fields, { ...ROW_RULES, itemUses: [], explain }).value,
+  },
+  execute(context) {
+    const { config, inputs } = context
+    // Version 4 has the fault for an empty response.
+    const isEmpty = typeof inputs.value === 'string' && inputs.value.trim() === ''
+    return outputsRows(config) && !isEmpty ? readRows({ ...context, config: csvConfig.parse(config) }) : (fourth.execute?.(context) ?? {})
+  },
+}
+
+export default newest
 
 const typeOf = (config: CsvConfig): string => (config.column === '' ? 'json' : fieldType(config))
 

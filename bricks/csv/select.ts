@@ -119,14 +119,17 @@ function matchingRows(table: Table, { where }: CsvConfig, reading: Reading): Csv
 }
 
 /** Codes such as 007, +4930 and 12E4 look like numbers, and stay text. */
-const CODE = /^(?:0\d+|\+\d+|\d+[eE]\d+)$/
+export const CODE = /^(?:0\d+|\+\d+|\d+[eE]\d+)$/
+
+const signIn = (text = ''): string | undefined => /[$€£¥₹]/.exec(text)?.[0]
 
 function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig, reading: Reading): Json {
   const columns = table.columns.map((name, at) => ({ name, read: documentNumberReader(decimalMark, marksOf(table, at), reading) }))
+  const hasMixedSigns = columns.map((_, at) => reading.keepsMixedSigns && new Set(rows.flatMap(({ cells }) => signIn(cells[at]) ?? [])).size > 1)
   return rows.map(({ cells }) => {
     const entries = columns.map(({ name, read }, at): [string, Json] => {
       const text = cells[at] ?? ''
-      const number = CODE.test(text) ? undefined : read(text)
+      const number = CODE.test(text) || (hasMixedSigns[at] && signIn(text)) ? undefined : read(text)
       return [name, number === undefined ? text || null : readNumber(number)]
     })
     return withOrder(Object.fromEntries(entries), table.columns)

@@ -30,19 +30,8 @@ const OTHER_FORMATS = {
 
 /** Reads a file as a table. @throws {Fault} `not_csv`, `text_too_large`. */
 export function readTable(file: string, config: CsvConfig, reading: Reading): Table {
-  const format = sniffFormat(file)
-  // Some exporters put column names in angle brackets, as in <TICKER>,<CLOSE>.
-  if (format !== undefined && format !== 'csv' && !/^<\w+>[,;\t]/.test(file)) {
-    const { name, remedy } = OTHER_FORMATS[format]
-    throw new Fault('not_csv', `The text is ${name}, not CSV: “${file.trim().slice(0, 80)}”.`, { remedy })
-  }
-  const lines = file.replace(/\r\n?/g, '\n')
-  const [sepLine = '', declared] = /^"?sep=([^\n"])"?[,;\t]*\n/i.exec(lines) ?? []
-  const text = lines.slice(sepLine.length)
-  const { delimiter, header, headerRow, allowsHash, body, skipped } = splitRows(text, declared, config, reading)
-  const columns = nameColumns(header)
-  const rows = dataRecords(body, header)
-  if (rows.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
+  const { body, ...table } = splitTable(file, config, reading)
+  const { rows, columns } = table
   const last = rows.at(-1)
   if (
     last &&
@@ -59,9 +48,28 @@ export function readTable(file: string, config: CsvConfig, reading: Reading): Ta
         retry: true,
       },
     )
+  return table
+}
+
+/** Splits a file that may be truncated. `body` has all rows below the header. @throws {Fault} `not_csv`, `text_too_large`. */
+export function splitTable(file: string, config: CsvConfig, reading: Reading): Table & { body: CsvRecord[] } {
+  const format = sniffFormat(file)
+  // Some exporters put column names in angle brackets, as in <TICKER>,<CLOSE>.
+  if (format !== undefined && format !== 'csv' && !/^<\w+>[,;\t]/.test(file)) {
+    const { name, remedy } = OTHER_FORMATS[format]
+    throw new Fault('not_csv', `The text is ${name}, not CSV: “${file.trim().slice(0, 80)}”.`, { remedy })
+  }
+  const lines = file.replace(/\r\n?/g, '\n')
+  const [sepLine = '', declared] = /^"?sep=([^\n"])"?[,;\t]*\n/i.exec(lines) ?? []
+  const text = lines.slice(sepLine.length)
+  const { delimiter, header, headerRow, allowsHash, body, skipped } = splitRows(text, declared, config, reading)
+  const columns = nameColumns(header)
+  const rows = dataRecords(body, header)
+  if (rows.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   const kept = new Set(rows)
   const notes = [...skipped, ...body.filter((record) => !kept.has(record) && countFilled(record) > 0)]
-  return { delimiter, columns, allowsHash, headerWidth: header.length, rows, notes, preamble: text.split('\n', Math.max(0, headerRow - 1)) }
+  const preamble = text.split('\n', Math.max(0, headerRow - 1))
+  return { delimiter, columns, allowsHash, headerWidth: header.length, rows, notes, body, preamble }
 }
 
 /**

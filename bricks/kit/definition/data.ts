@@ -1,3 +1,5 @@
+import type { ListColumns, PayList } from '../pay-list/schema'
+import type { Value } from '../types/values'
 import type { ItemUse } from './execute'
 import type { RowChoice } from './row-choice'
 
@@ -41,6 +43,12 @@ export interface DataTraits<Config> {
   keepsWhole?(config: Config): boolean
   /** Whether the result may depend on the current time. */
   readsClock?(config: Config): boolean
+  /** For bricks that pay the rows of a list, and have the setting `confirmedList`: how they read a row. */
+  payList?(config: Config): PayList | undefined
+  /** For such a brick: the settings that make it read these columns. */
+  columnSettings?(config: Config, columns: ListColumns): { path: (string | number)[]; value: string }[]
+  /** For bricks that parse a file: its rows, as a brick that pays these fields would get them. @throws {Fault} */
+  readPayRows?(config: Config, text: string, fields: readonly string[], explain: (note: string) => void): Value | undefined
   /** The text format that the brick parses. */
   parsedFormat?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

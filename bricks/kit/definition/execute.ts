@@ -25,6 +25,8 @@ export interface WorkflowFacts {
   expectsReaderChecks: boolean
   /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `sums-some`. */
   itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'sums-some' | 'other')[]
+  /** If a later brick pays the rows of that list: the fields that it reads. */
+  paidFields?: readonly string[] | undefined
 }
 
 /** The argument of a brick’s `execute`. */

@@ -20,6 +20,8 @@ export interface ReaderRules {
   dropsSums?: true
   /** Set if a filter never falls back to a text that differs in case. */
   comparesExactly?: true
+  /** Set if amounts stay text in a column that has several currency signs. */
+  keepsMixedSigns?: true
   /** Set if an error field that holds only empty values, at any depth, is no error. */
   ignoresEmptyErrors?: true
 }

@@ -1,4 +1,5 @@
 import { type Brick, expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
+import { fieldsRead } from '../../../bricks/kit/pay-list/schema'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 
@@ -8,11 +9,27 @@ type Plan = readonly (Omit<BundleStep, 'config'> & { config: Record<string, unkn
 export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts => ({
   expectsReaderChecks: expectsReaderChecks(plan),
   itemUses: itemUsesOf(id, plan, catalogue),
+  paidFields: paidFieldsOf(id, plan, catalogue),
 })
 
 const BEHIND_FILTER = { sums: 'sums-some', combines: 'other', picks: 'picks', other: 'other' } as const
 
 const passesListOn = ({ loop, flow, kind }: Brick): boolean => Boolean(loop ?? flow?.checksAge) || kind === 'agree' || kind === 'flow'
+
+/** Follows a step’s rows through the bricks that only select or pass them on, to those that pay them. */
+function paidFieldsOf(id: string, plan: Plan, catalogue: Catalogue): string[] | undefined {
+  const carriers = new Set([id])
+  const lists = plan.flatMap((step) => {
+    const ports = Object.entries(step.inputs).flatMap(([port, { node }]) => (port !== 'run' && carriers.has(node) ? port : []))
+    const brick = ports.length > 0 ? findBrick(catalogue, step.brick, step.version) : undefined
+    if (!brick) return []
+    const use = brick.data?.itemUse?.(step.config)
+    if (passesListOn(brick) || use === 'passes' || use === 'filters' || use === 'picks') carriers.add(step.id)
+    const list = brick.data?.payList?.(step.config)
+    return list && ports.includes(list.port) ? list : []
+  })
+  return lists.length > 0 ? lists.flatMap(({ reads }) => fieldsRead(reads)) : undefined
+}
 
 /** Follows a step’s outputs through the bricks that pass a list on, to those that do something else with it. */
 function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts['itemUses'] {

@@ -1,0 +1,96 @@
+import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit'
+import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
+import { quoteList } from '../kit/documents/quote-list'
+import { ROW_NOTES } from '../kit/pay-list/cells'
+import type { Reading } from '../kit/releases/reader-rules'
+import { readRowTimes } from '../kit/tables/row-times'
+import { HOMONYM, isTotalLabel, TOTAL } from '../kit/tables/total-labels'
+import { documentNumberReader } from '../kit/text-fields'
+import type { CsvConfig } from './config'
+import { marksOf } from './decimal-mark'
+import { findColumn, foldText } from './header'
+import { refuseShiftedRows, refuseWideRows } from './row-widths'
+import { CODE } from './select'
+import { splitTable, type Table } from './table'
+import { findTimeColumns, timesIn } from './times'
+
+/** A row of another width is compared with this many others, which keeps a file of such rows from taking quadratic time. */
+const COMPARED_ROWS = 50
+
+/**
+ * Reads the rows of a file that a later brick pays, which reads these `fields`. Cells become numbers as in any other file, so ids and
+ * filters stay the same. A doubt about one row is noted in that row, for the paying brick to refuse it alone.
+ * @throws {Fault} `not_csv`, `column_missing`, `text_too_large`.
+ */
+export function readPayRows(file: string, config: CsvConfig, fields: readonly string[], reading: Reading): PortValues {
+  const { body, ...split } = splitTable(file, config, reading)
+  const filled = body.filter((row) => countFilled(row) > 0)
+  const notes = new Set(split.notes)
+  const leftOut = new Set(filled.filter((row) => isNoPayment(row, notes.has(row), row === filled.at(-1))))
+  if (leftOut.size > 0) reading.explain(`Left out as notes or totals: ${quoteList([...leftOut].map(({ cells }) => cells.join(' ').trim()))}.`)
+  const table = { ...split, rows: filled.filter((row) => !leftOut.has(row)) }
+  const paid = fields.map((field) => findColumn(table, field))
+  const filters = Object.entries(config.where).map(([name, text]) => ({ name, text: text.trim(), at: findColumn(table, name) }))
+  const used = [...paid, ...filters.map(({ at }) => at)]
+  const readers = table.columns.map((_, at) => documentNumberReader(config.decimalMark, marksOf(table, at), reading))
+  const unterminated = /[\r\n"]\s*$/.test(file.slice(-100)) ? undefined : body.at(-1)
+
+  const read = table.rows.flatMap((row) => {
+    const { cells, number } = row
+    const isCut = row === unterminated && cells.length < (table.rows.at(-2)?.cells.length ?? table.columns.length)
+    const damage = isCut ? `The file ends in the middle of row ${number}.` : findShift(table, row, Math.max(0, ...used), config, reading)
+    if (!damage && filters.some(({ text, at }) => foldText(cells[at] ?? '') !== foldText(text))) return []
+    const respelled = filters.find(({ text, at }) => (cells[at] ?? '') !== text)
+    const problem = damage ?? (respelled && `Row ${number} has “${cells[respelled.at]}” in “${respelled.name}”, not “${respelled.text}”.`)
+    const converted = table.columns.map((name, at) => ({ name, at, ...convert(cells[at] ?? '', readers[at], paid.includes(at)) }))
+    const written = converted.flatMap(({ name, at, original }) => (original && paid.includes(at) ? [[name, original]] : []))
+    // An address that is cut off is no longer valid.
+    const isOpen = row === unterminated && paid.includes(cells.length - 1) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
+    const added: Record<string, Json> = {
+      ...(written.length > 0 && { [ROW_NOTES.written]: Object.fromEntries(written) }),
+      ...(problem && { [ROW_NOTES.problem]: problem }),
+      ...(isOpen && { [ROW_NOTES.endsIn]: table.columns[cells.length - 1] ?? '' }),
+    }
+    const json = { ...Object.fromEntries(converted.map(({ name, value }) => [name, value])), ...added }
+    return [{ row, json: withOrder(json, [...new Set([...table.columns, ...Object.keys(added)])]) }]
+  })
+  const times = config.timeColumn ? timesIn(table, findTimeColumns(table, config.timeColumn)) : undefined
+  return { value: read.map(({ json }) => json), ...(times && { time: readRowTimes(read, times, config.dateOrder, reading.explain) }) }
+}
+
+/** A row with an address is a payment whatever it adds up to. So is a row that only lacks its address, which must be refused by name. */
+function isNoPayment({ cells }: CsvRecord, isNote: boolean, isLast: boolean): boolean {
+  const filled = cells.filter(Boolean)
+  const [label = ''] = filled
+  if (filled.some((cell) => /0x[\da-f]{6}/i.test(cell))) return false
+  if (TOTAL.test(label) && !HOMONYM.test(label)) return true
+  const isBareSum = isLast && filled.length === 1 && cells[0] === '' && /^\W*\d[\d\W]*$/.test(label)
+  return isBareSum || (filled.length <= 2 && (isNote || isTotalLabel(label)))
+}
+
+function findShift(table: Table, row: CsvRecord, lastColumn: number, config: CsvConfig, reading: Reading): string | undefined {
+  try {
+    refuseWideRows({ ...table, rows: [row] })
+    if (row.cells.length === table.headerWidth && !row.isUnaligned) return undefined
+    // The header stands in for a complete row if there is no other.
+    const others = table.rows.length > 1 ? table.rows.slice(0, COMPARED_ROWS) : [{ number: 0, cells: table.columns.map(() => '') }]
+    refuseShiftedRows({ ...table, rows: [...new Set([...others, row])] }, [row], lastColumn, config, reading)
+    return undefined
+  } catch (error) {
+    if (error instanceof Fault) return error.message
+    throw error
+  }
+}
+
+function convert(text: string, read: ((text: string) => string | undefined) | undefined, isPaid: boolean): { value: Json; original?: string } {
+  const isDigits = /^\d+$/.test(text)
+  // As a number, a long id would be refused as inexact.
+  if (CODE.test(text) || (isPaid && isDigits && !Number.isSafeInteger(Number(text)))) return { value: text }
+  try {
+    const number = read?.(text)
+    return number === undefined ? { value: text || null } : { value: readNumber(number), ...(!isDigits && { original: text }) }
+  } catch (error) {
+    if (error instanceof Fault) return { value: text, original: text }
+    throw error
+  }
+}

@@ -1,0 +1,66 @@
+import * as z from 'zod'
+
+const field = z.string().max(2000)
+const flag = z.literal(true).exactOptional()
+
+/** The case of the letters in a list’s ids. With `mixed`, an id may have any. */
+export const ID_CASES = ['lower', 'upper', 'mixed'] as const
+
+const amountSchema = z.strictObject({
+  field,
+  /** The token, the zero address for the chain’s coin, or the contract whose function takes the amount. */
+  token: z.string().max(200),
+  decimals: z.int(),
+})
+
+/** What an owner has confirmed on a real pay list. The first four members repeat the brick’s settings, so that a change of them shows. */
+export const confirmedListSchema = z.strictObject({
+  chain: z.string().max(100),
+  id: field,
+  /** The other fields that the calls read, such as the recipient, in the order of their arguments. */
+  fields: z.array(field).max(500),
+  amounts: z.array(amountSchema).max(500),
+  /** The codes and signs of which one unit is paid as one token. Without any, no row may name a currency. */
+  currency: z.array(z.string().min(1).max(42)).max(8),
+  /** The field in which every row must state its currency. */
+  currencyField: field.exactOptional(),
+  /** Fields that are named like a currency, but do not describe the amount. */
+  ignoredFields: z.array(field).max(50).exactOptional(),
+  /** It is absent if the confirmed amounts did not show one. */
+  decimalMark: z.enum(['point', 'comma']).exactOptional(),
+  /** Whether the other mark separates thousands, so that 1,234 is not ambiguous. */
+  thousandsSeparator: flag,
+  /** Set if every amount had two decimals, so that 1.234 may well be a thousand in another format. */
+  twoDecimals: flag,
+  idCase: z.enum(ID_CASES),
+  /** Set for a CSV file that never ends with a line break, so that a missing one is no sign of truncation. */
+  endsWithoutLineBreak: flag,
+})
+
+export type ConfirmedList = z.output<typeof confirmedListSchema>
+
+/** The fields of a row that a person picks. A recipient or amount that does not come from the row has none. */
+export type ListColumns = Partial<Record<'id' | 'recipient' | 'amount', string | undefined>>
+
+/** How a brick’s settings read the rows of a pay list. An empty field is the row itself. */
+export interface PayList {
+  /** The input at which the list arrives. */
+  port: string
+  reads: Pick<ConfirmedList, 'chain' | 'id' | 'fields' | 'amounts'>
+  columns: ListColumns
+  confirmed: ConfirmedList | undefined
+}
+
+/** Returns every field that is read from a row. */
+export const fieldsRead = ({ id, fields, amounts }: PayList['reads']): string[] =>
+  [...new Set([id, ...fields, ...amounts.map((amount) => amount.field)])].filter((name) => name !== '')
+
+/** Says what has changed in the settings since the list was confirmed, as in “the token has changed”. */
+export function findOutdated({ reads, confirmed }: PayList): string | undefined {
+  const differs = (partOf: (side: PayList['reads']) => unknown) =>
+    confirmed !== undefined && JSON.stringify(partOf(confirmed)) !== JSON.stringify(partOf(reads))
+  if (differs(({ id, fields, amounts }) => [id, fields, amounts.map((amount) => amount.field)])) return 'the columns have changed'
+  if (differs(({ amounts }) => amounts.map(({ token }) => token.toLowerCase()))) return 'the token has changed'
+  if (differs(({ amounts }) => amounts.map(({ decimals }) => decimals))) return 'the token’s decimals have changed'
+  return differs(({ chain }) => chain) ? 'the chain has changed' : undefined
+}
