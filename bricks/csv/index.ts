@@ -11,7 +11,7 @@ import { readPayRows } from './pay-rows'
 import { selectFromTable } from './select'
 import { readTable } from './table'
 
-const read = ({ config, inputs }: ExecuteContext<CsvConfig, never>, reading: Reading) =>
+const read = ({ config, inputs }: Pick<ExecuteContext<CsvConfig, never>, 'config' | 'inputs'>, reading: Reading) =>
   passMissing(inputs.value, 'value', ...(config.timeColumn ? ['time'] : [])) ??
   selectFromTable(readTable(documentText(inputs.value), config, reading), config, reading)
 
@@ -102,11 +102,12 @@ const released = withConfirmedSource(
 
 const ROW_RULES = { ...STRICT_RULES, comparesExactly: true, keepsMixedSigns: true } as const
 
-const readRows = readingWith(ROW_RULES, (context: ExecuteContext<CsvConfig, never>, reading) => {
-  const { config, inputs, workflow } = context
+const readRows = readingWith(ROW_RULES, (context: ExecuteContext<unknown, never>, reading) => {
+  const { inputs, workflow } = context
+  const config = csvConfig.parse(context.config)
   return workflow?.paidFields && inputs.value !== null
     ? readPayRows(documentText(inputs.value), config, workflow.paidFields, reading)
-    : read(context, reading)
+    : read({ config, inputs }, reading)
 })
 
 const outputsRows = ({ column, confirmed }: Record<string, unknown>): boolean => column === '' && confirmed === undefined
@@ -135,7 +136,7 @@ const newest: Brick = {
     const { config, inputs } = context
     // Version 4 has the fault for an empty response.
     const isEmpty = typeof inputs.value === 'string' && inputs.value.trim() === ''
-    return outputsRows(config) && !isEmpty ? readRows({ ...context, config: csvConfig.parse(config) }) : (fourth.execute?.(context) ?? {})
+    return outputsRows(config) && !isEmpty ? readRows(context) : (fourth.execute?.(context) ?? {})
   },
 }
 

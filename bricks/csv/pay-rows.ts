@@ -1,4 +1,5 @@
 import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit'
+import { looksNumeric } from '../kit/confirmed/read-value'
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
 import { ROW_NOTES } from '../kit/pay-list/cells'
@@ -27,25 +28,33 @@ export function readPayRows(file: string, config: CsvConfig, fields: readonly st
   const filled = body.filter((row) => countFilled(row) > 0)
   const notes = new Set(split.notes)
   const leftOut = new Set(filled.filter((row) => isNoPayment(row, notes.has(row), row === filled.at(-1))))
-  if (leftOut.size > 0) reading.explain(`Left out as notes or totals: ${quoteList([...leftOut].map(({ cells }) => cells.join(' ').trim()))}.`)
+  if (leftOut.size > 0)
+    reading.explain(`Left out as notes or totals: ${quoteList([...leftOut].map(({ cells }) => cells.join(' ').trim()))}.`)
   const table = { ...split, rows: filled.filter((row) => !leftOut.has(row)) }
   const paid = fields.map((field) => findColumn(table, field))
   const filters = Object.entries(config.where).map(([name, text]) => ({ name, text: text.trim(), at: findColumn(table, name) }))
   const used = [...paid, ...filters.map(({ at }) => at)]
   const readers = table.columns.map((_, at) => documentNumberReader(config.decimalMark, marksOf(table, at), reading))
   const unterminated = /[\r\n"]\s*$/.test(file.slice(-100)) ? undefined : body.at(-1)
+  const hasShortRows = table.rows.some(
+    (row) => row !== unterminated && row.cells.length < table.columns.length && row.cells.length > Math.max(...paid),
+  )
+  const sound = table.rows.slice(0, COMPARED_ROWS).filter((row) => !findSplitNumber(table, row, paid, hasShortRows))
 
   const read = table.rows.flatMap((row) => {
     const { cells, number } = row
     const isCut = row === unterminated && cells.length < (table.rows.at(-2)?.cells.length ?? table.columns.length)
-    const damage = isCut ? `The file ends in the middle of row ${number}.` : findShift(table, row, Math.max(0, ...used), config, reading)
+    const damage = isCut
+      ? `The file ends in the middle of row ${number}.`
+      : (findSplitNumber(table, row, paid, hasShortRows) ??
+        findShift({ ...table, rows: sound }, row, Math.max(0, ...used), config, reading))
     if (!damage && filters.some(({ text, at }) => foldText(cells[at] ?? '') !== foldText(text))) return []
     const respelled = filters.find(({ text, at }) => (cells[at] ?? '') !== text)
     const problem = damage ?? (respelled && `Row ${number} has “${cells[respelled.at]}” in “${respelled.name}”, not “${respelled.text}”.`)
     const converted = table.columns.map((name, at) => ({ name, at, ...convert(cells[at] ?? '', readers[at], paid.includes(at)) }))
     const written = converted.flatMap(({ name, at, original }) => (original && paid.includes(at) ? [[name, original]] : []))
     // An address that is cut off is no longer valid.
-    const isOpen = row === unterminated && paid.includes(cells.length - 1) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
+    const isOpen = row === unterminated && used.includes(cells.length - 1) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
     const added: Record<string, Json> = {
       ...(written.length > 0 && { [ROW_NOTES.written]: Object.fromEntries(written) }),
       ...(problem && { [ROW_NOTES.problem]: problem }),
@@ -68,13 +77,19 @@ function isNoPayment({ cells }: CsvRecord, isNote: boolean, isLast: boolean): bo
   return isBareSum || (filled.length <= 2 && (isNote || isTotalLabel(label)))
 }
 
+/** Finds 1,200 without quotes. If rows leave off their last cell, such a row is exactly as wide as the header. */
+function findSplitNumber({ delimiter, headerWidth }: Table, { cells, number }: CsvRecord, paid: readonly number[], hasShortRows: boolean) {
+  if (delimiter !== ',' || (cells.length <= headerWidth && !hasShortRows)) return undefined
+  const pairs = paid.flatMap((at) => (cells.length <= headerWidth && paid.includes(at + 1) ? [] : `${cells[at]},${cells[at + 1] ?? ''}`))
+  const split = pairs.find((text) => /^\W*\d[\d.]*,\d/.test(text) && looksNumeric(text) && !text.includes('0x'))
+  return split && `Row ${number} has “${split}”, which may be one number or two cells.`
+}
+
 function findShift(table: Table, row: CsvRecord, lastColumn: number, config: CsvConfig, reading: Reading): string | undefined {
   try {
     refuseWideRows({ ...table, rows: [row] })
     if (row.cells.length === table.headerWidth && !row.isUnaligned) return undefined
-    // The header stands in for a complete row if there is no other.
-    const others = table.rows.length > 1 ? table.rows.slice(0, COMPARED_ROWS) : [{ number: 0, cells: table.columns.map(() => '') }]
-    refuseShiftedRows({ ...table, rows: [...new Set([...others, row])] }, [row], lastColumn, config, reading)
+    refuseShiftedRows({ ...table, rows: [...new Set([...table.rows, row])] }, [row], lastColumn, config, reading)
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.message
@@ -82,7 +97,11 @@ function findShift(table: Table, row: CsvRecord, lastColumn: number, config: Csv
   }
 }
 
-function convert(text: string, read: ((text: string) => string | undefined) | undefined, isPaid: boolean): { value: Json; original?: string } {
+function convert(
+  text: string,
+  read: ((text: string) => string | undefined) | undefined,
+  isPaid: boolean,
+): { value: Json; original?: string } {
   const isDigits = /^\d+$/.test(text)
   // As a number, a long id would be refused as inexact.
   if (CODE.test(text) || (isPaid && isDigits && !Number.isSafeInteger(Number(text)))) return { value: text }

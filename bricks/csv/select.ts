@@ -125,7 +125,9 @@ const signIn = (text = ''): string | undefined => /[$€£¥₹]/.exec(text)?.[0
 
 function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig, reading: Reading): Json {
   const columns = table.columns.map((name, at) => ({ name, read: documentNumberReader(decimalMark, marksOf(table, at), reading) }))
-  const hasMixedSigns = columns.map((_, at) => reading.keepsMixedSigns && new Set(rows.flatMap(({ cells }) => signIn(cells[at]) ?? [])).size > 1)
+  const hasMixedSigns = columns.map(
+    (_, at) => reading.keepsMixedSigns && new Set(rows.flatMap(({ cells }) => signIn(cells[at]) ?? [])).size > 1,
+  )
   return rows.map(({ cells }) => {
     const entries = columns.map(({ name, read }, at): [string, Json] => {
       const text = cells[at] ?? ''

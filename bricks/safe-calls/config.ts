@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { evmAddressSetting, evmChainSetting } from '../kit'
 import { LOCAL_CHAIN } from '../kit/chains/chain-id'
 import { MAX_DECIMALS } from '../kit/numbers/amounts'
+import { confirmedListSchema } from '../kit/pay-list/schema'
 
 /** The most calls in one report. */
 export const MAX_CALLS = 50
@@ -106,6 +107,11 @@ export const safeCallsV2Config = z.object({
     description: 'A longer list takes several transactions. If empty, it is 16 for one token transfer per item.',
   }),
   ...{ calls, period },
+  confirmedList: confirmedListSchema.optional().meta({
+    title: 'Confirmed list',
+    widget: 'source',
+    description: 'What you confirmed on a real list. A row that departs from it is refused, and the others are paid.',
+  }),
 })
 
 /** Settings of version 2, with defaults applied. */

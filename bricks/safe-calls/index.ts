@@ -4,9 +4,11 @@ import { encodeSafePayload } from '../kit/safe/payload'
 import { summarizeItems } from '../kit/safe/summary'
 import { accountOf } from './account'
 import { type SafeCallsV2Config, safeCallsV2Config } from './config'
+import { checkConfirmation, columnSettings, confirmationCodes, payListOf } from './confirmed-list'
 import { shared, singleReport } from './definition'
 import { maxItemsOf, reportGas } from './gas'
 import { encodeItems } from './items'
+import { LIST_PORT } from './listed-calls'
 import { type RowContext, readRows } from './rows'
 import v1 from './v1'
 
@@ -17,7 +19,14 @@ export default defineBrick({
   earlier: [v1],
   summary: 'Pays each item of a list once, or makes ordered calls, from your Safe. Experimental.',
   config: safeCallsV2Config,
-  settingConditions: { ...shared.settingConditions, caseSensitiveIds: { forEach: ['true'] } },
+  settingConditions: { ...shared.settingConditions, caseSensitiveIds: { forEach: ['true'] }, confirmedList: { forEach: ['true'] } },
+  check: (context) => [...(shared.check?.(context) ?? []), ...checkConfirmation(context.config)],
+  codes: { ...shared.codes, ...confirmationCodes },
+  data: {
+    payList: (config) => (config.forEach ? payListOf(config) : undefined),
+    columnSettings,
+    previewRows: (config, rows) => readRows({ config, inputs: { [LIST_PORT]: rows }, inputTypes: {} }),
+  },
   settle: {
     ...singleReport,
     items: (context) => payableItems(context).map(({ id, key }) => ({ ...(id !== undefined && { id }), key })),

@@ -4,6 +4,7 @@ import type { AccountRow, RowRefusal } from '../kit/definition/account'
 import { readItemField } from '../kit/safe/argument-source'
 import { foldId, respelledRefusal } from '../kit/safe/spelling'
 import type { SafeCallsV2Config } from './config'
+import { itemChecker } from './confirmed-list'
 import { canonicalId, hashName } from './item-id'
 import { encodeCall, listOf, naming, textOf } from './items'
 import { type ListedCall, readCalls } from './listed-calls'
@@ -19,7 +20,9 @@ export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inpu
  */
 export function readRows(context: RowContext): AccountRow[] {
   const calls = readCalls(context.config)
-  const rows = listOf(context).map((item, index) => readRow(context, calls, item, index))
+  const items = listOf(context)
+  const check = itemChecker(context.config, items)
+  const rows = items.map((item, index) => readRow(context, calls, item, index, check))
   const refusal = rows.every(({ id }) => id === undefined) ? rows[0]?.refusal : undefined
   if (refusal) throw new Fault(refusal.code, refusal.message, { remedy: refusal.remedy })
   const due = refuseRepeated(rows).filter((row) => row.refusal || row.calls.length > 0)
@@ -27,7 +30,13 @@ export function readRows(context: RowContext): AccountRow[] {
 }
 
 /** Any fault in here refuses this row alone. */
-function readRow({ config, inputs, inputTypes }: RowContext, calls: readonly ListedCall[], item: Typed, index: number): AccountRow {
+function readRow(
+  { config, inputs, inputTypes }: RowContext,
+  calls: readonly ListedCall[],
+  item: Typed,
+  index: number,
+  check: (item: Typed) => Typed,
+): AccountRow {
   const row: AccountRow = { index, key: zeroHash, calls: [] }
   const attempt = (work: () => void) => {
     try {
@@ -43,8 +52,9 @@ function readRow({ config, inputs, inputTypes }: RowContext, calls: readonly Lis
   })
   const subject = `Item “${truncate(row.id ?? '', 70)}”`
   attempt(() => {
+    const plain = naming(subject, () => check(item))
     row.calls = calls.flatMap((call) =>
-      naming(`${subject}, call ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item }, config)),
+      naming(`${subject}, call ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item: plain }, config)),
     )
   })
   return row

@@ -7,11 +7,12 @@ import { test } from './test.fixture'
 const address = (byte: string) => `0x${byte.repeat(20)}`
 const [SAFE, TOKEN, ADA, BOB] = [address('5a'), address('70'), address('a1'), address('b2')]
 
-test('“pay each address in this API’s list once, then tell me” is built and dry-run in at most 25 actions', async ({ page }) => {
+test('“pay each address in this API’s list once, then tell me” is built, confirmed and dry-run in at most 25 actions', async ({ page }) => {
   const url = await serveSource({
     payouts: [
-      { id: 'inv-7', address: ADA, amount: 120 },
-      { id: 'inv-8', address: BOB, amount: 75.5 },
+      { id: 'inv-7', address: ADA, amount: '$120' },
+      { id: 'inv-8', address: BOB, amount: '$75.50' },
+      { id: 'inv-9', address: BOB, amount: '¥500' },
     ],
   })
   await openEmpty(page)
@@ -47,6 +48,13 @@ test('“pay each address in this API’s list once, then tell me” is built an
   await fill('Recipient', 'address')
   await fill('Allowance', '1000')
   expect(await findSeriousViolations(page)).toEqual([])
+  await act(settings.getByRole('button', { name: 'Confirm the source' }).click())
+  const dialog = page.getByRole('dialog')
+  await act(dialog.getByRole('button', { name: 'USD (2 of 3 rows)' }).click())
+  await expect(dialog.getByRole('row', { name: /inv-9/ })).toContainText('It is in “¥”, but the list was confirmed in USD.')
+  expect(await findSeriousViolations(page)).toEqual([])
+  await act(dialog.getByRole('button', { name: 'Confirm', exact: true }).click())
+  await expect(settings).toContainText('1 USD is paid as 1 unit.')
   await add('Notify')
   await fill('URL', 'https://hooks.example.org/payouts')
   await act(

@@ -2,7 +2,15 @@
 import type { WorkflowSource } from './graph'
 import type { DryRunOptions, RunOptions } from './options'
 import type { CompileResult, DryRunResult, StressResult, VerifyResult } from './results'
-import type { ConfirmOptions, ConfirmResult, Source, SourceChoices } from './source-types'
+import type {
+  ConfirmListOptions,
+  ConfirmListResult,
+  ConfirmOptions,
+  ConfirmResult,
+  ListChoices,
+  Source,
+  SourceChoices,
+} from './source-types'
 
 /**
  * Checks a workflow and computes its bundle id, like `phat compile`. Mistakes are returned as diagnostics.
@@ -21,10 +29,26 @@ export async function compile(workflow: WorkflowSource): Promise<CompileResult> 
  *
  * @example
  * const source = await confirmSource({ response: 'Wallet,Balance\nHot,10\nCold,5\nTotal,15\n' }, { value: 'Balance', take: 'all' })
- * if (source.ok) flow.add('balances', bricks.csv.v4(source.settings, { value: api.text }))
+ * if (source.ok) flow.add('balances', bricks.csv.v5(source.settings, { value: api.text }))
  */
 export async function confirmSource(source: Source, choices: SourceChoices = {}, options: ConfirmOptions = {}): Promise<ConfirmResult> {
   return (await import('./run/confirm-source')).confirmResponse(source, choices, options)
+}
+
+/**
+ * Confirms the list that a workflow’s Safe calls brick pays, like `phat confirm`, for that brick’s token and decimals.
+ * @throws {RangeError} if a choice is invalid, or the workflow has no such list.
+ *
+ * @example
+ * const list = await confirmList(flow, { currency: ['USD'] }, { response: await readFile('invoices.csv', 'utf8') })
+ * if (list.ok) await writeFile('payouts.json', JSON.stringify(list.workflow))
+ */
+export async function confirmList(
+  workflow: WorkflowSource,
+  choices: ListChoices = {},
+  options: ConfirmListOptions = {},
+): Promise<ConfirmListResult> {
+  return (await import('./run/confirm-list')).confirmPayList(workflow, choices, options)
 }
 
 /**

@@ -1,7 +1,7 @@
-// The public types of `confirmSource`. They repeat engine/workflow/source/choices.ts, because the published declarations cannot refer to
+// The public types of `confirmSource` and `confirmList`. They repeat the engine’s choices, because the published declarations cannot refer to
 // zod. The implementation passes values both ways, so the type check fails if they drift apart.
-import type { Confirmed } from './bricks.gen'
-import type { Json } from './graph'
+import type { Confirmed, ConfirmedList } from './bricks.gen'
+import type { Graph, Json } from './graph'
 import type { RunOptions } from './options'
 import type { Failure } from './results'
 
@@ -99,5 +99,50 @@ export type ConfirmResult =
       /** To answer a question, add the choices of one of its options to yours. */
       questions: { choice: keyof SourceChoices; text: string; options: { label: string; choices: SourceChoices }[] }[]
       /** Why the request failed, or the choices do not fit the response. */
+      reason?: Failure
+    }
+
+/** What you have decided about a pay list. Whatever is left out is taken from the workflow, proposed, or asked. */
+export interface ListChoices extends Pick<SourceChoices, 'delimiter' | 'headerRow' | 'decimalMark'> {
+  /** The path of the list in a JSON response, such as `$.payouts`. */
+  list?: string | undefined
+  /** The column that identifies a payment. A nested field is written as `invoice.number`. */
+  id?: string | undefined
+  recipient?: string | undefined
+  amount?: string | undefined
+  /** The codes and signs of which one unit is paid as one token, such as `['USD']`. With none, no row may name a currency. */
+  currency?: string[] | undefined
+  /** The column with each row’s currency, or empty text for none. */
+  currencyField?: string | undefined
+  /** Whether a complete CSV file ends with a line break. */
+  lineBreak?: boolean | undefined
+  idCase?: 'lower' | 'upper' | 'mixed' | undefined
+}
+
+/** The options of `confirmList`. Those of a run say where the workflow’s response comes from. */
+export interface ConfirmListOptions extends Pick<RunOptions, 'replies' | 'recording' | 'sample' | 'live' | 'nowMs'> {
+  /** A response that you have, which is read instead. */
+  response?: string
+  /** The id of the Safe calls brick, if several pay a list. */
+  node?: string
+}
+
+/** The result of `confirmList`. It has a workflow only if nothing is open. */
+export type ConfirmListResult =
+  | {
+      ok: true
+      /** The workflow with the confirmation, the chosen columns, and a reader that fits the response. */
+      workflow: Graph
+      /** The confirmation alone, for Safe calls. Store it, because confirming on every build would accept every change. */
+      settings: { confirmedList: ConfirmedList }
+      /** Each row, with its amount as `written`, and the `amount` that is paid or the `refusal`. */
+      payments: Partial<Record<'id' | 'recipient' | 'written' | 'amount' | 'refusal', string | undefined>>[]
+      summary: string[]
+      doubts: string[]
+    }
+  | {
+      ok: false
+      /** To answer a question, add the choices of one of its options to yours. */
+      questions: { choice: keyof ListChoices; text: string; options: { label: string; choices: ListChoices }[] }[]
       reason?: Failure
     }

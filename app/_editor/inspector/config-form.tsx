@@ -40,7 +40,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
     ({ name }) => isFieldRelevant(brick, node.config, name) || diagnostics.some(({ path }) => isWithin(path, name)),
   )
   // A source’s confirmation replaces the other settings, so it comes first.
-  const fields = shown.toSorted((a, b) => Number(b.widget === 'source') - Number(a.widget === 'source'))
+  const fields = shown.toSorted((a, b) => Number(b.name === 'confirmed') - Number(a.name === 'confirmed'))
   const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'
   const basic = fields.filter(({ schema }) => !schema.advanced)
   const advanced = fields.filter(({ schema }) => schema.advanced)

@@ -13,6 +13,7 @@ import type { PickMode } from './pick'
 import { marksOf, withLeading } from './response/marks'
 import { ResponsePane } from './response/response-pane'
 import { SettingsColumn } from './settings/settings-column'
+import { StepFooter } from './step-footer'
 import { sourceTexts as texts } from './texts'
 import { type StepOptions, useStep } from './use-step'
 
@@ -114,7 +115,7 @@ export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother
         </div>
         <SettingsColumn step={step} objection={objection} distance={distance} isConfirmedBefore={earlier !== undefined} />
       </div>
-      <footer className="sticky -bottom-5 -mx-5 mt-auto -mb-5 flex shrink-0 flex-wrap items-center justify-end gap-2 border-line border-t bg-raised px-5 py-3 max-sm:-bottom-3 max-sm:-mx-3 max-sm:-mb-3 max-sm:px-3">
+      <StepFooter>
         {asksName && (
           <div className="flex min-w-0 items-center gap-2.5 max-lg:w-full lg:mr-4 lg:w-104">
             <span aria-hidden="true" className="shrink-0 font-strong text-sm">
@@ -145,7 +146,7 @@ export function ConfirmStep({ text, earlier, blockedReason, check, offersAnother
         <Button variant="primary" disabledReason={disabledReason} onClick={() => confirm('done')}>
           {texts.confirm}
         </Button>
-      </footer>
+      </StepFooter>
     </>
   )
 }

@@ -1,23 +1,25 @@
 'use client'
 import { useMemo } from 'react'
-import { Button } from '@/app/_ui/controls/button'
 import { toast } from '@/app/_ui/overlays/toast'
-import { Window } from '@/app/_ui/overlays/window'
 import { findBrick } from '@/engine/core'
-import { type ConfirmedSource, findReader, READERS, type ReaderInGraph } from '@/engine/workflow/source'
+import { type ConfirmedSource, findLists, findReader, READERS, type ReaderInGraph } from '@/engine/workflow/source'
 import { withBricks } from '../catalogue/load-bricks'
-import { startDryRun } from '../dry-run/lazy-run-dry'
 import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { confirmInGraph, lastResponseOf, requestOf, startingChoices } from './confirm-in-graph'
 import { ConfirmSourceDialog } from './confirm-source-dialog'
+import { InputMissing } from './input-missing'
 import { EntryOverlay } from './list/entry-overlay'
-import { Notice } from './notice'
+import { ListOverlay } from './pay-list/list-overlay'
 import { sampleOf } from './samples'
 import { sourceTexts as texts } from './texts'
 
-/** Confirms the source of a reader, or an entry of a Sources brick. */
+/** Confirms the source of a reader, a pay list, or an entry of a Sources brick. */
 export function SourceOverlay({ entry, ...props }: { node: string; entry: number | undefined; refused: boolean | undefined }) {
+  const graph = useEditor((state) => state.history.present)
+  const catalogue = useEditor((state) => state.catalogue)
+  const [list] = useMemo(() => findLists(graph, catalogue, props.node), [graph, catalogue, props.node])
+  if (list) return <ListOverlay found={list} />
   return entry === undefined ? <ReaderOverlay {...props} /> : <EntryOverlay {...props} entry={entry} />
 }
 
@@ -41,8 +43,8 @@ function ReaderOverlay({ node, refused }: { node: string; refused: boolean | und
     [reader, graph, node],
   )
   const close = () => store.getState().set({ overlay: undefined })
-  if (!reader) return null
-  if (!request && response === undefined) return <InputMissing node={node} onClose={close} />
+  // A brick that pays a list gets here if one of its settings has an error, which the window names.
+  if (!reader || (!request && response === undefined)) return <InputMissing node={node} onClose={close} />
 
   const { confirmed, list, maxAge, bound } = reader
   const { config } = reader.node
@@ -79,35 +81,4 @@ function commitConfirmation(store: EditorStore, reader: ReaderInGraph, source: C
     const text = [...(titles.length > 0 ? [texts.reader.added(titles)] : []), ...notes].join(' ')
     toast.ok(texts.reader.confirmed, { ...(text && { text }), ...(notes.length > 0 && { durationMs: 20_000 }) })
   })
-}
-
-/** Offers the dry run that gives a reader its input. */
-function InputMissing({ node, onClose }: { node: string; onClose: () => void }) {
-  const store = useEditorStore()
-  const run = useEditor((state) => state.dry.run)
-  const error = useEditor((state) => state.compiled.result.diagnostics.find(({ severity }) => severity === 'error'))
-  const failure = run.state === 'failed' ? run : run.state === 'done' && !run.result.ok ? run.result.reason : undefined
-  return (
-    <Window title={texts.title} text={texts.reader.needsInput} onClose={onClose}>
-      {error && (
-        <Notice tone="bad" title={texts.reader.fixFirst}>
-          {error.message}
-        </Notice>
-      )}
-      {!error && failure && (
-        <Notice tone="bad">
-          {failure.message} {failure.remedy}
-        </Notice>
-      )}
-      <Button
-        variant="primary"
-        className="self-end"
-        busy={run.state === 'running'}
-        disabledReason={error && texts.reader.fixFirst}
-        onClick={() => startDryRun(store, { kind: 'to', node })}
-      >
-        {texts.reader.run}
-      </Button>
-    </Window>
-  )
 }

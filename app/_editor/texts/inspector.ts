@@ -16,6 +16,7 @@ export const inspectorTexts = {
     source: {
       confirm: 'Confirm the source',
       offer: 'See the real response and click the value. Runs then read exactly that, and fail if the response changes its shape.',
+      listOffer: 'See what each row of the real list would pay.',
       unconfirmed: 'Until then, the settings below apply.',
       change: 'Confirm again',
       remove: 'Remove confirmation',

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { type Deployment, deploymentSchema } from '@/app/_schemas'
-import { listUnguardedSources } from '@/engine/analysis/consequences'
+import { listUnconfirmedLists, listUnguardedSources } from '@/engine/analysis/consequences'
 import { addressOf, readBundle, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -39,6 +39,7 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
     versionMs: version.createdMs,
     owner: { key: deployment.owner, isThrowaway },
     operators: operatorFactsOf(deployment),
+    unconfirmedLists: listUnconfirmedLists(content),
     sources: {
       count: sourceStepsOf(content, catalogue).length,
       lost: deployment.health.lostSources?.filter(({ code }) => code !== 'sources_apart').length ?? 0,

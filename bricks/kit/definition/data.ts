@@ -1,5 +1,6 @@
 import type { ListColumns, PayList } from '../pay-list/schema'
 import type { Value } from '../types/values'
+import type { AccountRow } from './account'
 import type { ItemUse } from './execute'
 import type { RowChoice } from './row-choice'
 
@@ -47,6 +48,8 @@ export interface DataTraits<Config> {
   payList?(config: Config): PayList | undefined
   /** For such a brick: the settings that make it read these columns. */
   columnSettings?(config: Config, columns: ListColumns): { path: (string | number)[]; value: string }[]
+  /** For such a brick: what it makes of these rows, without its other inputs. @throws {Fault} */
+  previewRows?(config: Config, rows: Value[]): AccountRow[]
   /** For bricks that parse a file: its rows, as a brick that pays these fields would get them. @throws {Fault} */
   readPayRows?(config: Config, text: string, fields: readonly string[], explain: (note: string) => void): Value | undefined
   /** The text format that the brick parses. */

@@ -41,7 +41,11 @@ export function fieldsIn(row: Json, depth = 3): string[] {
   if (depth === 0 || !isJsonObject(row)) return []
   const notes: string[] = Object.values(ROW_NOTES)
   return Object.entries(row).flatMap(([key, value]) =>
-    notes.includes(key) || Array.isArray(value) ? [] : isJsonObject(value) ? fieldsIn(value, depth - 1).map((name) => `${key}.${name}`) : key,
+    notes.includes(key) || Array.isArray(value)
+      ? []
+      : isJsonObject(value)
+        ? fieldsIn(value, depth - 1).map((name) => `${key}.${name}`)
+        : key,
   )
 }
 

@@ -6,7 +6,8 @@ import { truncate } from '../truncate'
 import { amountReader } from './amounts'
 import { cellOf, originalOf, ROW_NOTES, withCell, writtenCell } from './cells'
 import { assumedCurrency, currencyFieldsIn, isAccepted, signOf } from './currency'
-import { type ConfirmedList, fieldsRead, findOutdated, type PayList } from './schema'
+import { fieldsRead, findOutdated } from './reads'
+import type { ConfirmedList, PayList } from './schema'
 
 /**
  * Returns the check of one row of a list, which gives the row with plain amounts. It throws a `Fault` for a row that departs from the
@@ -51,9 +52,13 @@ function checkId(row: Json, field: string, idCase: ConfirmedList['idCase']): voi
       remedy: 'Format the column as text in the spreadsheet, and restore its ids.',
     })
   if (typeof id === 'string' && !hasCase(id.trim(), idCase))
-    throw new Fault('id_case_changed', `Its id is not in ${idCase} case as the confirmed ids were, so it may have been paid in that spelling.`, {
-      remedy: 'Write the id as before. If it is a new id, confirm the list again, with ids in mixed case.',
-    })
+    throw new Fault(
+      'id_case_changed',
+      `Its id is not in ${idCase} case as the confirmed ids were, so it may have been paid in that spelling.`,
+      {
+        remedy: 'Write the id as before. If it is a new id, confirm the list again, with ids in mixed case.',
+      },
+    )
 }
 
 /** Returns the fields of a row that count as its currency. */
@@ -88,7 +93,8 @@ function currencyChecker(rows: readonly Json[], list: PayList): (row: Json) => v
       : 'nobody has confirmed that as the token’s currency'
   const refuse = (message: string) =>
     new Fault('currency_differs', message, {
-      remedy: 'Amounts are never converted. Correct the row, or pay it with another job. If the token is in this currency, confirm the list in Safe calls.',
+      remedy:
+        'Amounts are never converted. Correct the row, or pay it with another job. If the token is in this currency, confirm the list in Safe calls.',
     })
   return (row) => {
     const field = confirmed?.currencyField
@@ -99,6 +105,7 @@ function currencyChecker(rows: readonly Json[], list: PayList): (row: Json) => v
     const second = reads.amounts.find(
       (amount) => signOf(row, amount.field) !== '' && !reads.amounts.some((one) => one.token === first.token && one.field === amount.field),
     )
-    if (second) throw refuse(`Its “${second.field}” is in “${signOf(row, second.field)}”, but an amount of a second asset must be a plain number.`)
+    if (second)
+      throw refuse(`Its “${second.field}” is in “${signOf(row, second.field)}”, but an amount of a second asset must be a plain number.`)
   }
 }

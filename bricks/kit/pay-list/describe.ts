@@ -9,7 +9,8 @@ export function describeConfirmedList(confirmed: ConfirmedList): string[] {
   return [
     `Pays each ${id ? `“${id}”` : 'item'} once${fields.some(Boolean) ? `, and reads ${quoteList(fields.filter(Boolean))}` : ''}.`,
     ...amounts.map(
-      ({ field, token, decimals }) => `“${field}” is in whole ${token === zeroAddress ? 'coins' : `units of ${token}`}, with ${decimals} decimals.`,
+      ({ field, token, decimals }) =>
+        `“${field}” is in whole ${token === zeroAddress ? 'coins' : `units of ${token}`}, with ${decimals} decimals.`,
     ),
     hasAmounts &&
       (currency.length > 0

@@ -7,6 +7,7 @@ import {
   choicesOfReader,
   confirmReader,
   givesNumber,
+  type ListProposal,
   mergeChoices,
   type ReaderInGraph,
   type SourceChoices,
@@ -28,6 +29,8 @@ import { findDeparture, reviewSource } from './review-source'
 /** The reviews of the sources and, if all of them can be confirmed, the workflow that reads them. */
 export interface Outcome {
   reviews: Review[]
+  /** A pay list, which is reviewed instead of sources. */
+  list?: { name: string; proposal: ListProposal; departure: { code: string; message: string } | undefined }
   graph?: Graph
   notes?: string[]
   /** Why there is no workflow, although each source can be read. */

@@ -68,7 +68,7 @@ export function fetchForReader(whole: Graph, reader: ReaderInGraph, format: Sour
 }
 
 /** Runs only the bricks that an output depends on, so that an unfinished reader does not keep the workflow from compiling. */
-async function fetchOutput(whole: Graph, { node, port }: PortRef, network: Network): Promise<FetchedResponse> {
+export async function fetchOutput(whole: Graph, { node, port }: PortRef, network: Network): Promise<FetchedResponse> {
   const needed = new Set([node])
   for (const id of needed) for (const { from, to } of whole.wires) if (to.node === id) needed.add(from.node)
   const { summary, tags, definitions = [] } = whole.meta

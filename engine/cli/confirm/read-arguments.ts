@@ -7,11 +7,13 @@ import { canonicalDecimal } from '../../../bricks/kit/numbers/decimal'
 import { COMBINATIONS, type Combination, type Guards, MAX_SOURCES, type SourceChoices } from '../../workflow/source'
 import { UsageError } from '../command'
 import { CHOICE_OPTIONS, type Flag, readChoices } from './choice-flags'
+import { LIST_OPTIONS } from './list-flags'
 import { REQUEST_FLAGS } from './request-flags'
 
 /** A URL or a file, with the options that apply to it. A guard that is present and undefined was turned off. */
 export interface SourceArgument {
   name: string
+  flags: readonly Flag[]
   choices: SourceChoices
   combine: Combination | undefined
   guards: Guards
@@ -51,7 +53,12 @@ const OPTIONS = {
 
 /** Reads the command line. An option applies to the source before it, or to all sources if it comes first. @throws {UsageError} */
 export function readArguments(args: string[]) {
-  const { values, tokens } = parseArgs({ args, allowPositionals: true, tokens: true, options: { ...CHOICE_OPTIONS, ...OPTIONS } })
+  const { values, tokens } = parseArgs({
+    args,
+    allowPositionals: true,
+    tokens: true,
+    options: { ...CHOICE_OPTIONS, ...LIST_OPTIONS, ...OPTIONS },
+  })
   const shared: Flag[] = []
   const groups: { name: string; flags: Flag[] }[] = []
   for (const token of tokens)
@@ -73,6 +80,7 @@ function readSource(name: string, flags: readonly Flag[]): SourceArgument {
   const proposesRange = range?.value === 'proposed'
   return {
     name,
+    flags,
     proposesRange,
     choices: readChoices(flags),
     combine: known,

@@ -1,5 +1,5 @@
 import { type Brick, expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
-import { fieldsRead } from '../../../bricks/kit/pay-list/schema'
+import { fieldsRead } from '../../../bricks/kit/pay-list/reads'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 

@@ -38,13 +38,13 @@ export function confirmReader(graph: Graph, id: string, source: ConfirmedSource,
   if (isShared && source.request.url !== undefined && source.request.url !== fetch.node.config.url)
     notes.push(`Other bricks also use the response of “${fetch.node.id}”, and now get that of the new URL. Check them.`)
   const detached = detachParameters(graph, id, notes)
-  const replaced = replaceReader(detached, reader, source, newestVersion)
+  const replaced = replaceReader(detached, reader, source, { confirmed: source.confirmed }, newestVersion)
   const edited = addMissing(fitMaxAge(fitList(replaced, reader, source, notes), id, source, notes), reader, source, newestVersion, notes)
   return { graph: syncParameters(detached, edited), notes }
 }
 
 /** A parameter that still filled a replaced setting would write it back. */
-function detachParameters(graph: Graph, id: string, notes: string[]): Graph {
+export function detachParameters(graph: Graph, id: string, notes: string[]): Graph {
   return (graph.meta.parameters ?? []).reduce((now, { label, settings }) => {
     const own = settings.filter(({ node, path }) => node === id && path[0] !== INPUT_VALUES)
     if (own.length > 0) notes.push(`The parameter “${label}” no longer applies to this reader.`)
@@ -62,10 +62,17 @@ const withConfig = (graph: Graph, id: string, config: GraphNode['config']): Grap
 /** Returns the values typed into a brick’s inputs, as a part of its settings. */
 const typedInputsOf = ({ config }: GraphNode) => (config[INPUT_VALUES] === undefined ? {} : { [INPUT_VALUES]: config[INPUT_VALUES] })
 
-function replaceReader(graph: Graph, reader: ReaderInGraph, source: ConfirmedSource, newestVersion: (brick: string) => number): Graph {
+/** Replaces a reader with the newest one of a format, which gets these settings, and fits its HTTP fetch. */
+export function replaceReader(
+  graph: Graph,
+  reader: ReaderInGraph,
+  source: Pick<ConfirmedSource, 'format' | 'request'>,
+  settings: GraphNode['config'],
+  newestVersion: (brick: string) => number,
+): Graph {
   const { node: old, fetch } = reader
   const { brick, input, output } = READERS[source.format]
-  const node = { ...old, brick, version: newestVersion(brick), config: { ...typedInputsOf(old), confirmed: source.confirmed } }
+  const node = { ...old, brick, version: newestVersion(brick), config: { ...typedInputsOf(old), ...settings } }
   const changesFormat = source.format !== reader.format
   const wires = graph.wires.map(({ from, to }) => ({
     from: fetch && changesFormat && isAt(to, fetch.to) ? { ...from, port: output } : from,

@@ -16,10 +16,11 @@ export const READER_BRICKS: readonly string[] = ['json-select', 'csv', 'xml']
 /** Shows what was confirmed about a source, or offers to confirm it. */
 export function SourceWidget(props: WidgetProps) {
   const { value, onChange, onConfirmSource } = props
+  const isList = props.field.name === 'confirmedList'
   if (value === undefined)
     return (
-      <WidgetFrame props={{ ...props, action: undefined }} help={texts.unconfirmed} group>
-        <ConfirmOffer onOpen={onConfirmSource} />
+      <WidgetFrame props={{ ...props, action: undefined }} help={isList ? undefined : texts.unconfirmed} group>
+        <ConfirmOffer onOpen={onConfirmSource} text={isList ? texts.listOffer : texts.offer} />
       </WidgetFrame>
     )
   return (
@@ -38,11 +39,11 @@ export function SourceWidget(props: WidgetProps) {
 }
 
 /** Offers to confirm a reader’s source. */
-export function ConfirmOffer({ onOpen }: { onOpen: (() => void) | undefined }) {
+export function ConfirmOffer({ onOpen, text = texts.offer }: { onOpen: (() => void) | undefined; text?: string }) {
   if (!onOpen) return null
   return (
     <div className="mb-1 rounded-2 bg-accent-soft px-2.5 py-2">
-      <p className="mb-2 text-xs">{texts.offer}</p>
+      <p className="mb-2 text-xs">{text}</p>
       <OpenButton onOpen={onOpen} label={texts.confirm} variant="primary" />
     </div>
   )

@@ -9,8 +9,10 @@ import { defaultMinSources } from '../../../workflow/source'
 import { type Command, EXIT, UsageError, wholeNumber } from '../../command'
 import { compileGraph } from '../../compile-graph'
 import { chooseInWorkflow, confirmEntry } from '../../confirm/confirm-entry'
+import { confirmListInWorkflow, listJson, printList } from '../../confirm/confirm-list'
 import { confirmInWorkflow, confirmSources, isUrl, type Outcome } from '../../confirm/confirm-sources'
 import type { Network } from '../../confirm/fetch-response'
+import { LIST_OPTIONS } from '../../confirm/list-flags'
 import { printReview, printSection, reviewJson } from '../../confirm/print-review'
 import { readArguments, readDuration, readSpread } from '../../confirm/read-arguments'
 import { printRedirect, redirectJson } from '../../confirm/redirect-question'
@@ -66,6 +68,11 @@ In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options 
 --range proposed (replace the range of a workflow’s source with a new proposal)
 --format json|csv|xml  --delimiter comma|semicolon|tab|pipe|spaces  --header-row N (0 for none)
 
+If Safe calls pays a list in the WORKFLOW, the command shows what each row would pay, and confirms the list for that brick’s token. Its CHOICES are:
+--id COLUMN  --recipient COLUMN  --amount COLUMN  --list PATH (in a JSON response)
+--currency USD (what the token is in; separate several spellings with commas)  --currency-field COLUMN
+--id-case lower|upper|mixed  --no-line-break (the file never ends with one)  --decimal-mark  --delimiter  --header-row
+
 Exit 0: no question is open. Only then does the command write a file.
 Exit 1 has one of these causes:
 - A question is open, or the sources do not match each other.
@@ -86,10 +93,17 @@ Exit 3: the request failed, or the choices do not fit the response.`,
         ? work({ clock: { nowMs: () => nowMs }, httpOf: () => replayExchanges(recording.exchanges) })
         : withSources(built, { live: true }, work)
     const target = write ? first.name : out
-    if (isWorkflow) {
-      const graph = await loadGraph(first.name)
+    const context = { network, nowMs }
+    const graph = isWorkflow ? await loadGraph(first.name) : undefined
+    const ofList = graph && (await confirmListInWorkflow(graph, readerId, first, context))
+    if (ofList) return finish(ofList, { target, before: graph, json: values.json })
+    const listFlag = Object.keys(LIST_OPTIONS).find((name) => name in values)
+    if (listFlag)
+      throw new UsageError(
+        `--${listFlag} needs a workflow in which version 2 of Safe calls pays a list. Pass a saved list with --response.`,
+      )
+    if (graph) {
       const chosen = chooseInWorkflow(graph, readerId, first.entryName)
-      const context = { network, nowMs }
       const outcome = await ('entry' in chosen
         ? confirmEntry(graph, chosen, first, context)
         : confirmInWorkflow(graph, chosen, first, context))
@@ -155,7 +169,7 @@ async function loadGraph(file: string): Promise<Graph> {
 
 /** Writes the workflow if nothing is open, prints the result, and returns the exit code. */
 async function finish(
-  { reviews, graph, notes = [], objection, redirect }: Outcome,
+  { reviews, list, graph, notes = [], objection, redirect }: Outcome,
   { target, before, json }: { target: string | undefined; before?: Graph; json: boolean | undefined },
 ): Promise<number> {
   const compiled = graph && (await compileGraph(graph))
@@ -166,13 +180,15 @@ async function finish(
     await writeFile(written, `${JSON.stringify(graph, null, 2)}\n`).catch((cause: Error) => {
       throw new Fault('no_file', `${written} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
     })
-  const isAsked = redirect !== undefined || reviews.some(({ proposal }) => proposal.questions.length > 0)
-  const isRefused = !isAsked && reviews.some(({ proposal }) => proposal.fault)
-  const ok = fits && !objection && !isAsked && !isRefused && (written !== undefined || !reviews.some(({ departure }) => departure))
+  const all = list ? [list] : reviews
+  const isAsked = redirect !== undefined || all.some(({ proposal }) => proposal.questions.length > 0)
+  const isRefused = !isAsked && all.some(({ proposal }) => proposal.fault)
+  const ok = fits && !objection && !isAsked && !isRefused && (written !== undefined || !all.some(({ departure }) => departure))
   const diagnostics = compiled?.diagnostics ?? []
-  const sources = [...reviews.map(reviewJson), ...(redirect ? [redirectJson(redirect)] : [])]
+  const sources = list ? [listJson(list)] : [...reviews.map(reviewJson), ...(redirect ? [redirectJson(redirect)] : [])]
   if (json) console.log(JSON.stringify({ ok, sources, notes, objection, diagnostics, written }))
   else {
+    if (list) printList(list)
     for (const [at, review] of reviews.entries()) {
       if (at > 0) console.log('')
       printReview(review)

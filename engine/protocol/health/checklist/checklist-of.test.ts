@@ -32,6 +32,7 @@ test.each<[string, string, Change]>([
   ['one feed without a controller', 'controller', on({ controllers: ['set', 'none'] })],
   ['a chain that is down', 'controller,gas', on({ controllers: ['unknown'], gas: null })],
   ['demo data', 'sources', { sources: { ...ready.sources, isDemo: true } }],
+  ['an unconfirmed pay list', 'sources', { unconfirmedLists: ['pay'] }],
   ['a source without guards', 'sources', { sources: { ...ready.sources, unguarded: ['api.example.com'] } }],
   ['a lost source', 'sources', { sources: { ...ready.sources, lost: 1 } }],
   ['simulated workers', 'operators,approvers', { operators: null }],

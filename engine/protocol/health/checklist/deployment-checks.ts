@@ -58,7 +58,8 @@ const UNTRIED_REMEDIES = {
   failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor.',
 }
 
-export function checkSources({ sources: { count, lost, unguarded, isDemo, trial, trustsGateway } }: ChecklistFacts): Check {
+export function checkSources({ sources, unconfirmedLists = [] }: ChecklistFacts): Check {
+  const { count, lost, unguarded, isDemo, trial, trustsGateway } = sources
   const { deciding, untried, state, code } = trial
   const findings = [
     isDemo &&
@@ -81,6 +82,13 @@ export function checkSources({ sources: { count, lost, unguarded, isDemo, trial,
         'Confirm the source in the editor, or add a Max age or a Bound after it. Then deploy a new version.',
         unguarded.length,
       ),
+    ...unconfirmedLists.map((node) =>
+      finding(
+        `list ${node}`,
+        `The list that “${node}” pays is not confirmed for its token and columns, so its amounts may mean something else.`,
+        'In the editor, upgrade Safe calls if it is outdated, and confirm its source. Then deploy a new version.',
+      ),
+    ),
     lost > 0 &&
       finding(
         'lost',

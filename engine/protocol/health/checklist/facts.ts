@@ -38,6 +38,8 @@ export interface ChecklistFacts extends Safeguards {
   consumer?: Consumer | undefined
   /** The findings about what Safes have granted. Absent if no job is in use or left over. */
   safeFindings?: Finding[] | undefined
+  /** The steps that pay a list which is not confirmed with their settings. */
+  unconfirmedLists?: string[]
   /** `unguarded` names the sources of numbers whose age and range nothing checks. */
   sources: { count: number; lost: number; unguarded: string[]; isDemo: boolean; trial: SourceTrialFacts; trustsGateway: boolean }
   /** Null for simulated workers. `pendingChains` are not known to have the operators as their signers. */

@@ -1,0 +1,21 @@
+/** Confirming a pay list. */
+export const payListTexts = {
+  rows: 'Payments',
+  count: (all: number, refused: number) => `${all === 1 ? '1 row' : `${all} rows`}${refused > 0 ? `, ${refused} refused` : ''}`,
+  columns: { id: 'Id', recipient: 'Recipient', amount: 'Amount' },
+  pays: 'Pays',
+  item: 'The item',
+  none: 'None',
+  currency: 'Currency of the token',
+  currencyHint: 'Codes or signs, such as USD, or CAD, $.',
+  currencyField: 'Currency column',
+  decimalMark: 'Decimal mark',
+  marks: { point: 'Point: 1,234.50', comma: 'Comma: 1.234,50' },
+  idCase: 'Case of the ids',
+  cases: { lower: 'Lower case', upper: 'Upper case', mixed: 'Mixed case' },
+  lineBreak: 'The file ends with',
+  endings: { yes: 'A line break', no: 'No line break' },
+  headerRow: 'Header row',
+  automatic: 'Automatic',
+  confirmed: 'The pay list is confirmed',
+}

@@ -1,0 +1,70 @@
+import { Fault, type Json, parseLossless } from '../../../../bricks/kit'
+import { formatPath } from '../../../../bricks/kit/confirmed/path'
+import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
+import { compilePath } from '../../../../bricks/kit/json/json-path'
+import { documentText } from '../../../../bricks/kit/text-fields'
+import { sniffFormat } from '../../../../bricks/kit/text-format'
+import { type Catalogue, newestBrick } from '../../compile/catalogue'
+import type { GraphNode } from '../../graph/graph'
+import { READERS } from '../draw-sources'
+import { attempt } from '../fields'
+import type { ListChoices, ListQuestion } from './choices'
+import type { ListInGraph } from './find-list'
+
+/** A response, with the settings of the reader that takes the list from it. */
+export interface OpenList {
+  format: 'json' | 'csv'
+  settings: GraphNode['config']
+  /** Returns the rows as they arrive at a brick that pays these fields. @throws {Fault} */
+  read(fields: readonly string[], explain: (note: string) => void): Json[]
+}
+
+/** Finds the list in a response. A single reader directly after an HTTP fetch may be replaced by that of another format. @throws {Fault} */
+export function openList(
+  response: string,
+  { reader, readers }: ListInGraph,
+  catalogue: Catalogue,
+  choices: ListChoices,
+): OpenList | ListQuestion {
+  const text = documentText(response)
+  const format = reader?.fetch && readers.length === 1 ? (sniffFormat(text) === 'json' ? 'json' : 'csv') : (reader?.format ?? 'json')
+  const own = reader?.format === format ? reader.node.config : {}
+  if (format === 'csv') {
+    const { delimiter, headerRow } = choices
+    const settings = { ...own, ...(delimiter && { delimiter }), ...(headerRow !== undefined && { headerRow }) }
+    const brick = newestBrick(catalogue, READERS.csv.brick)
+    const config = brick?.config.safeParse(settings).data
+    if (!config)
+      throw new Fault('bad_config', 'A setting of the CSV brick is not valid.', { remedy: 'Correct it, and confirm the list then.' })
+    return { format, settings, read: (fields, explain) => asList(brick.data?.readPayRows?.(config, text, fields, explain)) }
+  }
+  const json = parseLossless(text)
+  const opened = (settings: GraphNode['config']): OpenList => {
+    const matches = compilePath(String(settings.path ?? '$')).selectInOrder(json)
+    const rows = settings.take === 'all' ? matches : asList(matches.at(settings.take === 'last' ? -1 : 0))
+    return { format: 'json', settings, read: () => rows }
+  }
+  if (!reader) return opened({})
+  const current = choices.list === undefined && own.path !== undefined ? attempt(() => opened({ ...own, as: own.as ?? 'json' })) : undefined
+  if (current) return current
+  const paths = choices.list === undefined ? listsIn(json, []) : [choices.list]
+  if (paths.length <= 1) return opened({ path: paths[0] ?? '$', as: 'json' })
+  return { choice: 'list', text: 'Which list has the payments?', options: paths.map((list) => ({ label: list, choices: { list } })) }
+}
+
+function asList(value: Json | undefined): Json[] {
+  if (Array.isArray(value)) return value
+  throw new Fault('not_a_list', 'The response has no list at this place.', {
+    remedy: 'Check that the response is the pay list, and that a JSON select or CSV brick takes the rows from it.',
+  })
+}
+
+/** Empty lists count too: beside the list of paid invoices, an empty one may be that of the open ones. */
+function listsIn(json: Json, keys: string[]): string[] {
+  if (Array.isArray(json)) return [formatPath(keys)]
+  return isJsonObject(json) && keys.length < 4
+    ? Object.entries(json)
+        .flatMap(([key, value]) => listsIn(value, [...keys, key]))
+        .slice(0, 12)
+    : []
+}

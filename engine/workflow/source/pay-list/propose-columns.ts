@@ -1,0 +1,41 @@
+import { Fault, type Json } from '../../../../bricks/kit'
+import { looksNumeric } from '../../../../bricks/kit/confirmed/read-value'
+import { quoteList } from '../../../../bricks/kit/documents/quote-list'
+import { writtenCell } from '../../../../bricks/kit/pay-list/cells'
+import type { ListColumns } from '../../../../bricks/kit/pay-list/schema'
+import type { ListChoices, ListQuestion } from './choices'
+
+const isAddress = (text: string): boolean => /^0x[\da-f]{40}$/i.test(text)
+
+const ROLES = [
+  { role: 'id', text: 'Which column identifies a payment? Each id is paid once, so it must not be a row number.', fits: () => true },
+  { role: 'recipient', text: 'Which column has the recipient?', fits: isAddress },
+  { role: 'amount', text: 'Which column has the amount?', fits: (text: string) => !text.startsWith('0x') && looksNumeric(text) },
+] as const
+
+/**
+ * Returns the chosen columns, or else those of the settings if the list has them in any case. Any other column is asked for, because its
+ * type does not show what it means.
+ * @throws {Fault} `item_field_missing`.
+ */
+export function proposeColumns(rows: readonly Json[], fields: readonly string[], current: ListColumns, choices: ListChoices) {
+  const columns: ListColumns = {}
+  const questions: ListQuestion[] = []
+  const cellsOf = (field: string) => rows.flatMap((row) => writtenCell(row, field) || [])
+  for (const { role, text, fits } of ROLES) {
+    if (current[role] === undefined) continue
+    const wanted = choices[role] ?? current[role]
+    columns[role] = cellsOf(wanted).length > 0 ? wanted : fields.find((field) => field.toLowerCase() === wanted.toLowerCase())
+    if (columns[role] !== undefined) continue
+    const options = fields.flatMap((field) => {
+      const example = cellsOf(field).find(fits)
+      return example === undefined ? [] : { label: `${field || 'The item'}: ${example.slice(0, 42)}`, choices: { [role]: field } }
+    })
+    if (choices[role] !== undefined || options.length === 0)
+      throw new Fault('item_field_missing', `The list has no column “${wanted}” for the ${role}. It has ${quoteList(fields)}.`, {
+        remedy: 'Choose one of its columns. If these are not the names of the columns, set the header row.',
+      })
+    questions.push({ choice: role, text, options })
+  }
+  return { columns, questions }
+}
