@@ -845,7 +845,7 @@ AS $function$
   WHERE n."chain" = m."chain" AND n."address" = m."address" AND n."nonce" = m."nonce"
 $function$;
 
--- Defined in 20261220180000_schedule_in_batches, 20261220180001_clock_was_ahead, 20261220180002_wait_for_room
+-- Defined in 20261220180000_schedule_in_batches, 20261220180001_clock_was_ahead, 20261220180002_wait_for_room, 20270102100505_paydays
 CREATE OR REPLACE FUNCTION public.move_cursors(moves jsonb, at_ms bigint)
  RETURNS SETOF text
  LANGUAGE plpgsql
@@ -867,6 +867,12 @@ BEGIN
       EXIT WHEN outcome <> 'busy';
     END LOOP;
     CONTINUE WHEN outcome = 'busy';
+    IF move ? 'paydays' THEN
+      INSERT INTO "payday" AS kept ("deployment_id", "from_ms", "until_ms", "version", "cause")
+        SELECT move->>'deployment', p."fromMs", p."untilMs", (move->>'version')::int, p."cause"
+        FROM jsonb_to_recordset(move->'paydays') AS p("fromMs" BIGINT, "untilMs" BIGINT, "cause" TEXT)
+        ON CONFLICT ("deployment_id", "from_ms") DO UPDATE SET "until_ms" = GREATEST(kept."until_ms", EXCLUDED."until_ms");
+    END IF;
     -- A check that was kept while the clock was ahead would make all checks until then look old.
     UPDATE "trigger_cursor" SET "last_ms" = at_ms, "next_ms" = (move->>'nextMs')::bigint, "waits_ms" = (move->>'waitsMs')::bigint,
         "wake_ms" = CASE WHEN "wake_ms" <= at_ms THEN "wake_ms" END

@@ -194,7 +194,10 @@ export const deploymentSummarySchema = z.object({
     .array(z.object({ name: z.string(), type: z.string() }))
     .optional()
     .meta({ description: 'The fields of its Form trigger, for which each `run` action has `values`.' }),
-  scheduledOnly: z.literal(true).optional().meta({ description: 'Present if it draws from drand, and therefore refuses manual runs.' }),
+  scheduledOnly: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Present if it draws from drand or pays for each scheduled time, and therefore refuses manual runs.' }),
   usesDemoData: z
     .literal(true)
     .optional()

@@ -2,14 +2,10 @@ import * as z from 'zod'
 import { chainId, hex32, timeMs } from './ids'
 import { nextPage, pageQuery } from './pages'
 
-const slot = z
-  .int()
-  .min(-1)
-  .max(1_000_000)
-  .meta({
-    description:
-      'The slot of the undelivered report, -1 for the run’s trigger, or 900000 and above for a message or upload that was given up.',
-  })
+const slot = z.int().min(-1).max(1_000_000).meta({
+  description:
+    'The slot of the undelivered report, -1 for the run’s trigger, or 900000 and above for a message or upload that was given up.',
+})
 const total = z.int32().min(0)
 
 /** Accepted work that was not carried out. */
@@ -27,6 +23,7 @@ const openItemSchema = z.object({
     .meta({ description: 'Whether the owner may have the call signed again, once its report has expired, or retry the event.' }),
   retryAfterMs: timeMs.optional().meta({ description: 'A call can be signed again once a block after this time is final.' }),
   call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
+  paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
   reason: z.string(),
   remedy: z.string(),
   openedMs: timeMs,

@@ -5,6 +5,7 @@ import { lowerHex } from '../kit/safe/payload'
 import { PERIODS_S, type SafeCallsConfig } from './config'
 import { hashName } from './item-id'
 import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
+import { hasId } from './payday'
 import { ruleOf } from './rules'
 import { toBaseUnits } from './values'
 
@@ -21,7 +22,7 @@ export function accountOf(context: AccountContext<SafeCallsConfig>): SettleAccou
     allowances: allowancesOf(calls, config),
     ...(config.forEach
       ? { ids: { input: LIST_PORT, field: readItemField(config.idField) } }
-      : Object.hasOwn(inputs, ID_PORT) && { ids: { input: ID_PORT } }),
+      : hasId(config, inputs) && { ids: { input: ID_PORT } }),
   }
 }
 

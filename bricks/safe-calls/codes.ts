@@ -32,6 +32,11 @@ export const codes: Record<string, CodeEntry> = {
     cause: 'The Safe module can enforce fixed values only within the first 1,024 bytes of a call’s arguments.',
     remedy: 'Use shorter values, or a function with fewer arguments.',
   },
+  payday_invalid: {
+    title: 'The scheduled time cannot be this payment’s id',
+    cause: '“Each scheduled time is owed” is on, but the trigger is not a schedule, or a list or the input Id already gives ids.',
+    remedy: 'Turn the setting off, or use it for a single payment on a schedule, without a wired id.',
+  },
   allowance_missing: {
     title: 'A call spends without an allowance',
     cause: 'Every coin or token that a job sends or approves needs a limit.',

@@ -106,6 +106,12 @@ export const safeCallsV2Config = z.object({
     placeholder: 'Automatic',
     description: 'A longer list takes several transactions. If empty, it is 16 for one token transfer per item.',
   }),
+  owedEachTime: z.boolean().default(false).meta({
+    title: 'Each scheduled time is owed',
+    widget: 'toggle',
+    description:
+      'For rent or a salary: the scheduled time is the id, and a missed one is an open item. Leave it off if the schedule only polls.',
+  }),
   ...{ calls, period },
   confirmedList: confirmedListSchema.optional().meta({
     title: 'Confirmed list',

@@ -14,6 +14,7 @@ import { describeCalls } from './describe'
 import { maxItemsOf, reportGas } from './gas'
 import { encodeItems, listedKeys } from './items'
 import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
+import { checkPayday } from './payday'
 
 const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
 
@@ -85,7 +86,7 @@ export const shared = defineBrick({
   settingConditions: { idField: { forEach: ['true'] }, maxItems: { forEach: ['true'] } },
   inputs: inputsOf,
   outputs: {},
-  check: ({ constants = {}, ...context }) => checkSafeCalls({ ...context, constants }),
+  check: ({ constants = {}, ...context }) => [...checkSafeCalls({ ...context, constants }), ...checkPayday(context.config, context.inputs)],
   summaryPhrase: (config) => `${namesOf(config).join(', then ')} from your Safe${config.forEach ? ', once for each item of the list' : ''}`,
   editor: {
     subtitle: (config) => truncate(namesOf(config).join(', '), 60),

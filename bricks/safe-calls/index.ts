@@ -9,6 +9,7 @@ import { shared, singleReport } from './definition'
 import { maxItemsOf, reportGas } from './gas'
 import { encodeItems } from './items'
 import { LIST_PORT } from './listed-calls'
+import { paydayInput } from './payday'
 import { type RowContext, readRows } from './rows'
 import v1 from './v1'
 
@@ -29,6 +30,7 @@ export default defineBrick({
   },
   settle: {
     ...singleReport,
+    paydayInput,
     items: (context) => payableItems(context).map(({ id, key }) => ({ ...(id !== undefined && { id }), key })),
     assumeDelivered: (context) =>
       summarizeItems(

@@ -8,6 +8,7 @@ import type { SafeCallsConfig } from './config'
 import { gasOf, itemsThatFit, maxItemsOf } from './gas'
 import { canonicalId, hashName } from './item-id'
 import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
+import { hasId } from './payday'
 import { fieldOf, inputAt, plainValueOf, type Scope, type Typed, withoutOptional } from './values'
 
 /** An item with its encoded calls. */
@@ -84,7 +85,7 @@ export function listOf({ inputs, inputTypes }: Context): Typed[] {
 
 function idOf({ config, inputs, inputTypes }: Context, item: Typed | undefined): string | undefined {
   if (item) return canonicalId(fieldOf(item, readItemField(config.idField)).value)
-  return Object.hasOwn(inputTypes, ID_PORT) ? canonicalId(inputAt(inputs, inputTypes, ID_PORT).value) : undefined
+  return hasId(config, inputTypes) ? canonicalId(inputAt(inputs, inputTypes, ID_PORT).value) : undefined
 }
 
 /** Encodes one call of an item, or none for a payment of zero. @throws {Fault} */

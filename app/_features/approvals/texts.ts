@@ -20,6 +20,7 @@ export function explainAct(act: OwnerAct): string {
     case 'release':
       return `Values in these ranges pass the jump limit until ${formatUtc(act.untilMs)}, and one run may start at once. Compare the ranges with a source of your own.`
     case 'retry':
+      if (act.paydayMs) return `The workflow pays the missed payday of ${formatUtc(act.paydayMs)}, with what its sources show now.`
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`
     case 'transfer':

@@ -22,7 +22,10 @@ function describeRunAct(call: Parameters<typeof describeSigner>[0]) {
   const { act } = call.body.signed
   const { detail } = describeSigner(call)
   return act.action === 'retry'
-    ? { title: act.slot < 0 ? 'Retry an event' : 'Sign a call again', detail: `slot ${act.slot} of run ${act.run}, ${detail}` }
+    ? {
+        title: act.paydayMs ? 'Pay a missed payday' : act.slot < 0 ? 'Retry an event' : 'Sign a call again',
+        detail: `slot ${act.slot} of run ${act.run}, ${detail}`,
+      }
     : { detail }
 }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
-import { deliverableUntilMs } from '@/engine/server'
+import { deliverableUntilMs, paydayOfItem } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
@@ -68,6 +68,7 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
     target: chain === null || receiver === null ? null : { chain, receiver },
     validUntilMs: validUntilMs === null ? null : Number(validUntilMs),
     openedMs: Number(openedMs),
+    paydayMs: paydayOfItem(item.key),
   }))
   return openItemListSchema.parse({ items, cursor, total, openedUntilMs: Number(newest.openedMs ?? 0) })
 }

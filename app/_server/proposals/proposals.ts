@@ -137,7 +137,12 @@ export async function approveProposal({ params: { id }, body }: Call<'approvePro
       return writeApproverEntry({ action: 'approveProposal', request, subject }, { title: 'Approve a proposal', name, detail })
     }
     const detail = `signed by ${act.owner}, approved by ${approvals.map((approval) => approval.key).join(', ')}`
-    const details = { detail, ...(act.action === 'retry' && { title: act.slot < 0 ? 'Retry an event' : 'Sign a call again' }) }
+    const details = {
+      detail,
+      ...(act.action === 'retry' && {
+        title: act.paydayMs ? 'Pay a missed payday' : act.slot < 0 ? 'Retry an event' : 'Sign a call again',
+      }),
+    }
     return writeApproverEntry({ action: OPERATIONS[act.action], request, subject }, details)
   })
   return presentProposal(proposal, request)

@@ -67,6 +67,8 @@ export interface SettleSpec<Config> {
   listedKeys?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): (`0x${string}` | undefined)[]
   /** For such a brick: the warning for an id with this source, if any. Without a source, the one for a message that is paid without an id. */
   warnOfId?(source: IdSource | undefined): { code: string; message: string } | undefined
+  /** If a payment is owed at each scheduled time: the unwired input that receives that time, in ISO 8601, as the payment’s id. */
+  paydayInput?(config: Config): string | undefined
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */
   describe?(config: Config, data: string): DescribedCall | undefined
   /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */

@@ -7,6 +7,7 @@ import { type DatabaseProblem, openHealthCheck } from './health-check'
 import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
+import { createPaydayStore, type PaydayStore } from './recovery/payday-store'
 import { createRecallStore, type RecallStore } from './recovery/recall-store'
 import { toHex } from './rows'
 import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
@@ -46,6 +47,7 @@ export type { Claims } from './queries/claim-runs'
 export type { CommitteeMember } from './queries/committee-members'
 export type { SourceCheck } from './queries/source-checks'
 export type * from './queries/start-runs'
+export type { PaydayCheck, Paydays } from './recovery/payday-store'
 export type { DueRecall, RecoveredCall } from './recovery/recall-store'
 export type * from './stores/alert-store'
 export type { ApproverKeyRecord } from './stores/approver-key-store'
@@ -80,6 +82,7 @@ export interface Store
     DeploymentStore,
     DispatchStore,
     ScheduleStore,
+    PaydayStore,
     ChainTriggerStore,
     RecoveredStateStore,
     RecallStore,
@@ -161,6 +164,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createDeploymentStore(db, sql),
     ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),
+    ...createPaydayStore(db),
     ...createChainTriggerStore(db),
     ...createRecoveredStateStore(db),
     ...createRecallStore(db),

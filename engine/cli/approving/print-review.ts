@@ -76,6 +76,7 @@ function describeAction(act: Review['act']): string {
     case 'transfer':
       return `to move the deployment to the installation ${act.instance}, where it will be ${act.status}`
     case 'retry':
+      if (act.paydayMs) return `to pay the missed payday of ${new Date(act.paydayMs).toISOString()}, with what the sources show now`
       if (act.slot < 0) return `to retry the chain event of the run ${act.run}, after the events that followed it`
       return `to sign the call in slot ${act.slot} of the run ${act.run} again`
     case 'release':

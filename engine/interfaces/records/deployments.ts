@@ -111,6 +111,8 @@ export interface ActChange {
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
     /** The run whose open item reports what a transfer could not bring back. */
     lostWork?: NewRun | undefined
+    /** From when the scheduled times of a deployment that is new here may be unpaid. */
+    paydaysFromMs?: number | undefined
     /** The block time from which a transferred deployment’s new chain cursor starts. */
     backfillFromMs?: number | undefined
     /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */

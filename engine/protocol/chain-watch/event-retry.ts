@@ -16,7 +16,7 @@ const SUFFIX = /:retry([1-9]\d{0,8})$/
 
 /** Whether an act retries an event. */
 export const retriesEvent = (act: OwnerAct | undefined): act is RetryAct & { slot: typeof TRIGGER_SLOT } =>
-  act?.action === 'retry' && act.slot === TRIGGER_SLOT
+  act?.action === 'retry' && act.slot === TRIGGER_SLOT && act.paydayMs === undefined
 
 /** Returns the trigger key of an event’s first run. */
 export const firstAttemptKey = (key: string): string => key.replace(SUFFIX, '')

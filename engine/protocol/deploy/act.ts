@@ -176,6 +176,8 @@ export const retryActSchema = z.strictObject({
   ...common,
   text: actTextSchema,
   deployment: deploymentIdSchema,
+  /** With the slot -1: the scheduled time whose payment `run` has missed, and which is now to be paid. */
+  paydayMs: common.expiryMs.exactOptional(),
   run: hexSchema(32),
   slot: z.int().min(-1).max(1_000_000),
 })

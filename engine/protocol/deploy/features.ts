@@ -9,6 +9,7 @@ const entryTypesSchema = z.object({ types: z.array(z.object({ fixed: z.string().
 interface RunFacts {
   hasLedgerSignature?: boolean
   isEventRetry?: boolean
+  isLatePayday?: boolean
   hasValues?: boolean
   releases?: readonly unknown[]
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
@@ -51,6 +52,13 @@ export const EVENT_RETRIES: Feature = {
   inRun: ({ isEventRetry = false }) => isEventRetry,
 }
 
+/** The owner’s `retry` act with `paydayMs`. */
+export const LATE_PAYDAYS: Feature = {
+  name: 'late-paydays',
+  title: 'paydays that are paid late',
+  inRun: ({ isLatePayday = false }) => isLatePayday,
+}
+
 /** The owner’s `release` act. */
 export const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
 
@@ -81,6 +89,7 @@ export const FEATURES: readonly Feature[] = [
   { name: 'run-values', title: 'manual runs with values', inRun: ({ hasValues = false }) => hasValues },
   LEDGER_SIGNATURES,
   EVENT_RETRIES,
+  LATE_PAYDAYS,
   RELEASES,
   CARRIED_STATE,
   { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },

@@ -33,12 +33,15 @@ const MAX_PLACES = 2
 export function secondText(act: OwnerAct, { name, address }: ActText): string {
   const terms = 'terms' in act ? act.terms : undefined
   const { short, exact } = asciiName(name)
+  const paydayMs = act.action === 'retry' ? act.paydayMs : undefined
   const isEventRetry = act.action === 'retry' && act.slot < 0
+  const [retryTitle, retried] = paydayMs === undefined ? ['retry a chain event', 'event'] : ['pay a missed payday', 'payday']
   return [
-    `Phat Bricks: ${isEventRetry ? 'retry a chain event' : ACTION_TITLES[act.action]}`,
+    `Phat Bricks: ${isEventRetry ? retryTitle : ACTION_TITLES[act.action]}`,
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
+    ...(paydayMs === undefined ? [] : [`Payday: ${new Date(paydayMs).toISOString()}`]),
     ...('catchUp' in act ? ['Catch up: missed chain events start runs'] : []),
     ...(act.action === 'release' ? [`These ranges pass until: ${formatTime(act.untilMs)}`, ...act.ranges.map(rangeLine)] : []),
     ...('values' in act ? act.values.flatMap(valueLines) : []),
@@ -50,7 +53,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...(terms ? termLines(terms) : []),
     ...(act.action === 'transfer' ? transferLines(act) : []),
     ...(act.action === 'retry'
-      ? [isEventRetry ? 'The event of run:' : `The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)]
+      ? [isEventRetry ? `The ${retried} of run:` : `The call in slot ${act.slot} of run:`, act.run.slice(0, 34), act.run.slice(34)]
       : []),
     ...(act.action === 'release' ? releaseLines(act) : []),
     `Act number: ${act.nonce}`,

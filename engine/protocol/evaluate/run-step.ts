@@ -16,6 +16,7 @@ import {
 } from '../../../bricks/kit'
 import type { ReleasedRange } from '../../../bricks/kit/numbers/released-range'
 import { withStepWarnings } from '../../../bricks/kit/standards/step-warnings'
+import { scheduledTimeMs } from '../../../bricks/kit/time/scheduled-time'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { script } from '../../workflow/sandbox'
 import { warnOfUrls, withCharsetWarning } from './host-warnings'
@@ -84,7 +85,7 @@ function runWithInputs(
 ): StepTrace | Promise<StepTrace> {
   if (isSkipped(collected)) return collected
   const { step, brick } = prepared
-  const running = new RunningStep(prepared, input, collected.inputs, collected.failures, remembered)
+  const running = new RunningStep(prepared, input, withPayday(prepared, input.trigger, collected.inputs), collected.failures, remembered)
   if (collected.explanation !== undefined) running.explain(collected.explanation)
   try {
     if (!brick) throw missingBrick(step)
@@ -97,6 +98,12 @@ function runWithInputs(
   } catch (error) {
     return running.fail(error)
   }
+}
+
+function withPayday({ step, brick }: PreparedStep, trigger: Value, inputs: PortValues): PortValues {
+  const port = brick?.settle?.paydayInput?.(step.config)
+  const paydayMs = port ? scheduledTimeMs(trigger) : undefined
+  return port && paydayMs !== undefined ? { ...inputs, [port]: new Date(paydayMs).toISOString() } : inputs
 }
 
 /** The context that a brick’s `execute` receives. Its functions are created lazily, because most bricks use none. */

@@ -50,8 +50,8 @@ export interface Trigger {
   /** Whether runs start exactly at their due time, even if many others are due then. */
   punctual: boolean
   missed: MissedRunPolicy
-  /** True if the workflow draws from a real beacon. A manual run would let the owner choose the round, so there is none. */
-  scheduledOnly?: boolean
+  /** Why there are no manual runs: one would let the owner choose a real beacon’s round, or would pay for a time that is not a payday. */
+  scheduledOnly?: 'draws' | 'paydays' | undefined
   /** Set if the owner types values for each run. */
   form?: { fields: FormField[]; input(dueMs: number, values: readonly TypedValue[]): Value }
   /** Set if the engine polls a check that decides whether a run starts. */
@@ -106,6 +106,10 @@ export function triggerOf(
     watch.requests !== undefined &&
     outputs.length === 1 &&
     !plan.steps.some((one) => findBrick(catalogue, one.brick, one.version)?.stateful)
+  const draws = plan.steps.some(
+    (one) => findBrick(catalogue, one.brick, one.version)?.randomness?.beacon?.(one.config).isSimulated === false,
+  )
+  const hasPaydays = outputs.some((one) => findBrick(catalogue, one.brick, one.version)?.settle?.paydayInput?.(one.config))
   return {
     brick: step.brick,
     watch: watch ? { ...watch, brick: step.brick, digest: digestOf(config), ...(isIdempotent && { isIdempotent }) } : null,
@@ -115,9 +119,7 @@ export function triggerOf(
     input: (dueMs) => spec.input(dueMs, deployment),
     punctual: spec.punctual?.(config) ?? false,
     missed: spec.missed?.(config) ?? 'last',
-    scheduledOnly: plan.steps.some(
-      (one) => findBrick(catalogue, one.brick, one.version)?.randomness?.beacon?.(one.config).isSimulated === false,
-    ),
+    scheduledOnly: draws ? 'draws' : hasPaydays ? 'paydays' : undefined,
     ...(form && { form: { fields: form.fields(config), input: (dueMs, values) => form.input(config, dueMs, values) } }),
     wake: wake
       ? {
@@ -141,6 +143,9 @@ export function triggerOf(
       : null,
   }
 }
+
+/** What a workflow without manual runs does. */
+export const SCHEDULED_ONLY = { draws: 'draws random numbers', paydays: 'pays once for each scheduled time' } as const
 
 type RunAct = { nonce: number; values?: readonly TypedValue[] }
 
@@ -176,7 +181,7 @@ export function explainInvalidTrigger(
   }
   if (canonicalJson(input) !== canonicalJson(inputOfRun(trigger, dueMs, act?.act)))
     return trigger.form ? 'The run’s values are not those that the owner signed.' : 'The trigger’s input is not that of its time.'
-  if (act && trigger.scheduledOnly) return 'This workflow draws random numbers, so only its schedule may start a run.'
+  if (act && trigger.scheduledOnly) return `This workflow ${SCHEDULED_ONLY[trigger.scheduledOnly]}, so only its schedule may start a run.`
   if (act) return triggerKey === actKey(act.act.nonce) ? undefined : 'The run was not asked for by its act.'
   return triggerKey === scheduledKey(trigger.brick, dueMs) && trigger.next(dueMs - 1) === dueMs
     ? undefined

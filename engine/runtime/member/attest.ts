@@ -6,6 +6,7 @@ import { type Attestation, OUTCOME_SLOT, type Outcome } from '../../protocol/att
 import { isRetry } from '../../protocol/attest/retry'
 import { type Hex, hashOf } from '../../protocol/observe/witness'
 import { type OutcomeContext, outcomeStatement } from '../../protocol/offences/outcome-statement'
+import { paysPayday } from '../../protocol/paydays/late-run'
 import { epochMs } from '../../protocol/schedule/due'
 import { contradict } from '../../simulator/offences/contradict'
 import { crashAfter } from '../runs/crash-point'
@@ -17,6 +18,7 @@ import { injectedFaultOf } from './fault-injection'
 import { signerFor } from './identity'
 import { checkObservationAge } from './journal-age'
 import { simulatedCrashFault } from './observe'
+import { checkLateRun } from './queue/check-late-run'
 import { checkOneCommittee } from './queue/check-queued-start'
 import { checkNoNewerCall, keepLatestCalls } from './queue/latest-calls'
 import { keepCalls } from './recovery/calls'
@@ -44,6 +46,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   // Observations do not include the terms, so a coordinator could propose them under superseded terms, to write to the old targets.
   if ('node' in deps) await checkNewestTerms(task.deployment, worker.address, task.signedAct, deps)
   if ('node' in deps) checkObservationAge(agreement, deps.node.journalSinceMs)
+  if (paysPayday(run.act?.act)) await checkLateRun(task, evaluated, deps)
   if (trigger.watch) await bindSighting(task, trigger.watch, deps)
   if ('node' in deps && isRetry(run)) await checkNoNewerCall(task, deps)
   await advanceStateLog(task, evaluated, deps, outcome)

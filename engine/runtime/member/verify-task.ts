@@ -9,6 +9,7 @@ import { type DeploymentTerms, hasValues, startsRun } from '../../protocol/deplo
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
 import { runIdOf } from '../../protocol/observe/witness'
+import { explainInvalidLateRun, paysPayday } from '../../protocol/paydays/late-run'
 import { isFoundedBy } from '../../protocol/polkadot/accounts'
 import { epochMs, epochOf, explainInvalidTrigger, OLDEST_DUE_MS, type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
@@ -165,11 +166,13 @@ async function verifyTrigger(
   if (trigger.witness === 'gateway' && !bundle.content.permissions.gatewayTrust)
     throw refuse('The owner did not sign to trust the gateway.')
   const retryAct = run.act?.act.action === 'retry' ? run.act.act : undefined
-  const reason = retriesEvent(retryAct)
-    ? explainInvalidEventRetry(trigger, retryAct, run)
-    : retryAct
-      ? undefined
-      : explainInvalidTrigger(trigger, run)
+  const reason = paysPayday(retryAct)
+    ? explainInvalidLateRun(trigger, retryAct, run)
+    : retriesEvent(retryAct)
+      ? explainInvalidEventRetry(trigger, retryAct, run)
+      : retryAct
+        ? undefined
+        : explainInvalidTrigger(trigger, run)
   if (reason) throw refuse(reason)
   if (run.act === null) return trigger
   const { act } = run.act
@@ -178,7 +181,7 @@ async function verifyTrigger(
   if (act.action === 'release' && act.termsNonce !== task.signedAct.act.nonce) throw refuse('The release is for another version.')
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
   await verifyOwner(act, run.act, deployment, deps, isPast)
-  if (!retryAct || retriesEvent(retryAct)) return trigger
+  if (!retryAct || retriesEvent(retryAct) || paysPayday(retryAct)) return trigger
   await verifyRetry(task, retryAct, terms, deps)
   // The owner starts a retry, whatever the workflow’s trigger is.
   return { ...trigger, delivery: null, watch: null }

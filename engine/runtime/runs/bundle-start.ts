@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { deliveryPolicyOf } from '../../protocol/delivery/policy'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { owedWritesOf } from '../../protocol/paydays/owed-writes'
 import { type BundleRequests, bundleRequests } from '../../protocol/schedule/contention'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
@@ -18,6 +19,8 @@ export interface BundleStart {
   /** How long a webhook caller waits for the run’s response, in ms; 0 if no brick responds to the caller. */
   answerMs: number
   requests: BundleRequests
+  /** Whether each scheduled time owes a payment. */
+  hasPaydays: boolean
   /** Returns the trigger as configured for one deployment, or null if this installation lacks its brick. A request trigger needs `terms`. */
   triggerFor(deployment: Hex, terms?: Pick<DeploymentTerms, 'chains'>): Trigger | null
 }
@@ -26,8 +29,11 @@ export interface BundleStart {
 export function readBundleStart(bundleText: string, bundleId: string, catalogue: Catalogue): BundleStart {
   const { content } = readBundle(bundleText, bundleId)
   const settlements = content.settlements.filter(({ answer }) => answer)
-  const isNeeded = ({ part, brick, version }: BundleStep) =>
-    part === 'trigger' || settlements.length > 0 || findBrick(catalogue, brick, version)?.randomness?.beacon
+  const isNeeded = ({ part, brick, version, config }: BundleStep) =>
+    part === 'trigger' ||
+    settlements.length > 0 ||
+    findBrick(catalogue, brick, version)?.randomness?.beacon ||
+    findBrick(catalogue, brick, version)?.settle?.paydayInput?.(config)
   const plan = { ...content.plan, steps: content.plan.steps.filter(isNeeded) }
   const waits = content.plan.steps.map(
     ({ brick, version, config }) => findBrick(catalogue, brick, version)?.effect?.answer?.withinMs(config) ?? 0,
@@ -39,6 +45,7 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
     // A typed value must not overtake its correction on the way to a feed.
     exclusive: policy.state !== 'none' || (hasForm && content.settlements.some(({ feed }) => feed)),
     queue: policy.queue === 'ordered' ? 'ordered' : 'concurrent',
+    hasPaydays: owedWritesOf(content, catalogue).length > 0,
     requests: bundleRequests(content, catalogue),
     triggerFor: (deployment, terms = {}) =>
       triggerOf({ plan }, catalogue, deployment, requestContractOf({ settlements }, terms, deployment)),

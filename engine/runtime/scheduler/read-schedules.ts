@@ -27,6 +27,7 @@ export interface ScheduledDeployment {
   /** Whether the deployment’s runs must not overlap. */
   exclusive: boolean
   requests: BundleRequests
+  hasPaydays: boolean
 }
 
 /**
@@ -51,8 +52,8 @@ export async function readSchedules<T>(
       }
       const { deployment, bundleId } = cursor
       try {
-        const { exclusive, requests, triggerFor } = await startOf(deps, bundleId)
-        found.push(compute({ cursor, exclusive, requests, trigger: requireTrigger(triggerFor(deployment)) }))
+        const { exclusive, requests, hasPaydays, triggerFor } = await startOf(deps, bundleId)
+        found.push(compute({ cursor, exclusive, requests, hasPaydays, trigger: requireTrigger(triggerFor(deployment)) }))
       } catch (error) {
         deps.log(`The schedule of ${deployment} cannot be read: ${Fault.from(error).message}`, { deployment })
       }

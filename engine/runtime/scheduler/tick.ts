@@ -124,11 +124,17 @@ const wakeOf = ({ cursor, trigger, exclusive, turn }: DueDeployment): DueWake =>
   state: cursor.wakeState,
 })
 
+/** Returns all times that a move passes. The skipped ones are a range, because there may be too many to count here. */
+function paydaysOf({ cursor, turn: { dueMs, wasDown, lost } }: DueDeployment): NonNullable<CursorMove['paydays']> {
+  const own = { fromMs: dueMs, untilMs: dueMs, cause: wasDown && lost && lost !== 'crowded' ? 'downtime' : 'delay' } as const
+  return cursor.nextMs < dueMs ? [{ fromMs: cursor.nextMs, untilMs: dueMs - 1, cause: wasDown ? 'downtime' : 'delay' }, own] : [own]
+}
+
 function moveOf(entry: DueDeployment, nowMs: number, delayMs = 0): CursorMove {
   const { cursor, trigger, exclusive, turn } = entry
   const { deployment, version } = cursor
   const { dueMs, nextMs, lost } = turn
-  const move = { deployment, version, seenMs: cursor.nextMs, nextMs }
+  const move = { deployment, version, seenMs: cursor.nextMs, nextMs, ...(entry.hasPaydays && { paydays: paydaysOf(entry) }) }
   if (trigger.wake) return { ...move, runs: [] }
   const triggerKey = scheduledKey(trigger.brick, dueMs)
   const start = { deployment, version, triggerKey, input: trigger.input(dueMs), dueMs, atMs: nowMs }

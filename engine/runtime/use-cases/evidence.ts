@@ -13,6 +13,7 @@ import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import { hasLedgerSignature } from '../../protocol/deploy/approvers/ledger-signatures'
 import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { operatorsOf, policyOf, termsNonceOf } from '../../protocol/deploy/terms'
+import { paysPayday } from '../../protocol/paydays/late-run'
 import {
   ALREADY_ANSWERED,
   ALREADY_PAID,
@@ -173,6 +174,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const runFacts = {
     hasLedgerSignature: await hasLedgerSignature(signedActs),
     ...prepared,
+    isLatePayday: paysPayday(run.act?.act),
     hasValues: hasValues(run.act?.act),
     isEventRetry: retriesEvent(run.act?.act),
   }

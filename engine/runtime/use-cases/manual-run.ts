@@ -29,15 +29,17 @@ export async function startManualRun(deps: ActDeps, signed: SignedAct, runAct: D
   const outcome = await deps.runs.count(runAct, atMs, (limits) => deps.store.pressRun(run, actMessage(runAct), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(signed.act)
-  if (outcome === 'busy') {
-    throw new Fault('run_under_way', 'The previous run has not settled yet, and this deployment’s runs cannot overlap.', {
-      remedy: 'Wait for it to end.',
-      retry: true,
-    })
-  }
+  if (outcome === 'busy') throw runUnderWay()
   deps.known.forget(id)
   return startManualRun(deps, signed, runAct)
 }
+
+/** The fault of an act whose run would overlap another. */
+export const runUnderWay = (): Fault =>
+  new Fault('run_under_way', 'The previous run has not settled yet, and this deployment’s runs cannot overlap.', {
+    remedy: 'Wait for it to end.',
+    retry: true,
+  })
 
 /** Checks that a deployment could be run manually now, and starts nothing. @throws {Fault} as `startManualRun` does. */
 export async function requireManualStart(deps: ActDeps, runAct: DeploymentAct): Promise<void> {
@@ -62,6 +64,11 @@ function checkManualStart(found: CachedDeployment | null) {
         remedy: 'Cause the trigger on the chain, or try the workflow with a past event in a dry run.',
       },
     )
+  }
+  if (trigger.scheduledOnly === 'paydays') {
+    throw new Fault('run_needs_schedule', 'This deployment pays once for each scheduled time, so a manual run would be an extra payment.', {
+      remedy: 'To pay a missed payday, choose Pay now on its open item, or use “phat deployments retry”.',
+    })
   }
   if (trigger.scheduledOnly) {
     throw new Fault(

@@ -9,6 +9,7 @@ import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
+import { paysPayday } from '../../protocol/paydays/late-run'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { recoveredRetryInput } from '../recovery/calls/recovered-retry'
 import { stoppedByAdmin } from '../runs/admin-stop'
@@ -25,12 +26,15 @@ import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
 import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorized } from './admit-act'
 import { planEventRetry } from './checks/plan-event-retry'
+import { planLateRun } from './checks/plan-late-run'
+import { runUnderWay } from './manual-run'
+import { versionStart } from './version-start'
 
 /**
- * Starts the run that signs an expired call again, for its target alone, or that retries an event. The act, the run and the closing
+ * Starts the run that signs an expired call again, retries an event or pays a missed payday. The act, the run and the closing
  * of the open item are stored together.
  * @throws {Fault} `retry_refused`, `retry_too_early`, `not_running`, `operator_stopped`, `act_replayed`, `too_many_runs`, `backlog_full`,
- * `queue_full`, `chain_unknown`, `chain_unreachable`.
+ * `queue_full`, `run_under_way`, `chain_unknown`, `chain_unreachable`.
  */
 export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct): Promise<{ deployment: Hex; run: Hex }> {
   const { store, clock } = deps
@@ -41,12 +45,14 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
 
   const atMs = clock.nowMs()
   const start = { deployment: id, version, ...planned, dueMs: atMs, atMs }
-  const run = { ...newRun({ ...start, queue: 'ordered' }), act: signed, retries: { run: act.run, slot: act.slot } }
+  // A late run follows the rules of the scheduled run that it replaces.
+  const order = paysPayday(act) ? { exclusive: (await versionStart(deps, id, version)).exclusive } : ({ queue: 'ordered' } as const)
+  const run = { ...newRun({ ...start, ...order }), act: signed, retries: { run: act.run, slot: act.slot } }
   const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'stale') return retryCall(deps, signed, act)
-  throw notOpen()
+  throw (await store.itemState(act.run, act.slot))?.closedAs === null && 'exclusive' in order ? runUnderWay() : notOpen()
 }
 
 /** Checks that an item could be retried now, and returns the key and the input of the run that would do so. */
@@ -57,6 +63,7 @@ export async function planRetry(
 ): Promise<Pick<RunRecord, 'triggerKey' | 'input'>> {
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')
+  if (paysPayday(act)) return planLateRun(deps, await loadVersion(deps, id, version), act)
   if (retriesEvent(act)) return planEventRetry(deps, await loadVersion(deps, id, version), act)
   const { old, input } = await loadRetry(deps, act)
   await checkVersion(deps, await loadVersion(deps, id, version), old, input)

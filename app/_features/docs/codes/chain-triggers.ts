@@ -12,10 +12,10 @@ export const chainTriggerCodes: CodeGroup = {
       remedy: 'Cause the event on the chain, or test the workflow with a past event in a dry run.',
     },
     run_needs_schedule: {
-      title: 'A draw cannot be run manually',
+      title: 'A draw or a payday cannot be run manually',
       cause:
-        'The workflow picks random numbers, which depend on the time of the run. If manual runs were allowed, the owner could keep starting runs until one gave the result that they want.',
-      remedy: 'Wait for the next scheduled run, or test the workflow with a dry run.',
+        'The workflow picks random numbers, which depend on the time of the run. If manual runs were allowed, the owner could keep starting runs until one gave the result that they want. Or it pays once for each scheduled time, and a manual run would be an extra payment.',
+      remedy: 'Wait for the next scheduled run, or test the workflow with a dry run. Pay a missed payday from its open item.',
     },
     beacon_unavailable: {
       title: 'No relay returned the drand round',

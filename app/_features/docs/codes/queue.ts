@@ -84,6 +84,12 @@ export const queueCodes: CodeGroup = {
         'The deployment was recovered or restored. Messages that were accepted but had not run were stored only by the former installation.',
       remedy: 'Have senders repeat their messages from the time that the open item names, and then dismiss it.',
     },
+    payday_missed: {
+      title: 'A payday had no run',
+      cause:
+        'The workflow owes a payment at each scheduled time. This one passed during downtime or a pause, and the chain does not show its payment.',
+      remedy: 'Choose Pay now on its open item, or dismiss the item if nothing is owed.',
+    },
     runs_lost: {
       title: 'A restore may have lost runs',
       cause:

@@ -4,6 +4,7 @@ import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { mayOverdraw, STARTING_BALANCE_PHA } from '../../../protocol/schedule/stake'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
+import { recordSkippedTimes } from '../recovery/payday-store'
 import { createRunIn } from '../stores/run-store'
 import { replaceOwner } from './replace-owner'
 import { updateChainCursorForStatus, updateChainCursorForVersion } from './update-chain-cursor'
@@ -65,6 +66,10 @@ async function applyIn(
   const change = { ...deployment, atMs, missesEvents, catchUp: 'catchUp' in act || seen?.status === 'running' }
   await (deployment.version ? updateChainCursorForVersion(tx, change) : updateChainCursorForStatus(tx, change))
   if (deployment.recalled) await tx.deployment.update({ where: { id: deployment.id }, data: { recallsDue: { increment: 1 } } })
+  if (!seen && deployment.paydaysFromMs !== undefined)
+    await tx.payday.create({
+      data: { deploymentId: deployment.id, version: 1, fromMs: deployment.paydaysFromMs, untilMs: atMs, cause: 'transfer' },
+    })
   if (deployment.lostWork) await createRunIn(tx, deployment.lostWork)
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
@@ -84,6 +89,7 @@ async function saveDeployment(
   // The act with the higher nonce wins, regardless of the order of arrival. Workers reject older acts too.
   if (existing && nonce < existing.act_nonce) throw new RollbackError('overtaken')
   if (existing && !existing.as_seen) throw new RollbackError('stale')
+  if (existing) await recordSkippedTimes(tx, id, atMs)
   const common = {
     status,
     operatorStop: operatorStop ?? Prisma.DbNull,

@@ -5,6 +5,7 @@ import { triggerItem } from '../../../protocol/record/lost-work'
 import { CANCELLABLE, RUN_KINDS, runKindSchema } from '../../../protocol/record/run-status'
 import type { Database, Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
+import { recordSkippedTimes } from '../recovery/payday-store'
 import { updateChainCursorForStatus } from './update-chain-cursor'
 
 const KINDS_WITH_OWN_INPUT = runKindSchema.options.filter((kind) => RUN_KINDS[kind].hasOwnInput)
@@ -20,10 +21,12 @@ export const applyStop = (
     // Lock the owner and then the deployment, in the same order as `applyAct`, to avoid deadlocks. Creating a run also locks the
     // deployment, so no run can be created concurrently.
     await tx.$queryRaw`select 1 from owner where key = ${owner} for update`
-    const changed = await tx.$executeRaw`update deployment
+    const unchanged = await tx.$executeRaw`select from deployment where id = ${id} and ${deploymentUnchanged(seen)} for update`
+    if (unchanged === 0) return 'stale'
+    await recordSkippedTimes(tx, id, atMs)
+    await tx.$executeRaw`update deployment
       set status = ${status}, operator_stop = nullif(${toStorableJson(operatorStop)}::jsonb, 'null'), updated_ms = ${atMs}
-      where id = ${id} and ${deploymentUnchanged(seen)}`
-    if (changed === 0) return 'stale'
+      where id = ${id}`
     if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
     await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })
     await updateChainCursorForStatus(tx, { ...resume, id, status, atMs })

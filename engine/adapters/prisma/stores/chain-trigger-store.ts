@@ -5,6 +5,7 @@ import type { ChainId, NewRun, RunRecord } from '../../../interfaces'
 import { firstAttemptKey, prunedGapKey } from '../../../protocol/chain-watch/event-retry'
 import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-watch/watch-cursor'
 import { toStorableJson } from '../../../protocol/observe/storable'
+import { PAYDAY_ITEM_PREFIX } from '../../../protocol/paydays/late-run'
 import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
 import type { Database } from '../client'
 import { hex } from '../column-schemas'
@@ -172,7 +173,7 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
   async expireParkedEvents(beforeMs, atMs) {
     await db.$executeRaw`with expired as (
         update open_item o set can_retry = false, remedy = 'It can no longer be retried. Do its work another way, and dismiss the item.'
-        where closed_ms is null and slot = -1 and can_retry
+        where closed_ms is null and slot = -1 and can_retry and starts_with(key, ${PAYDAY_ITEM_PREFIX}) is not true
           and (opened_ms < ${beforeMs} or (select status from deployment where id = o.deployment_id) = 'closed') returning run_id)
       select end_parked_run(run_id, 'It was not retried.', ${atMs}::bigint) from expired`
   },

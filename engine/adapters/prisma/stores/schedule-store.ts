@@ -5,6 +5,7 @@ import type { NewRun, WakeChange } from '../../../interfaces'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 import { saveTriggerState } from '../queries/save-trigger-state'
+import type { Paydays } from '../recovery/payday-store'
 
 /** A deployment’s schedule cursor, with the facts that the scheduler needs to decide whether to start a run. */
 export interface DueCursor {
@@ -46,6 +47,8 @@ export interface CursorMove {
    * the cursor does not move.
    */
   runs: NewRun[]
+  /** The times that the cursor passes, if the workflow owes a payment for each. */
+  paydays?: Pick<Paydays, 'fromMs' | 'untilMs' | 'cause'>[]
 }
 
 /** Stores the schedule cursors, which record when each deployment is next due. */

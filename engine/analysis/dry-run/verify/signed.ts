@@ -14,9 +14,10 @@ import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { generationOf, operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS, verifyAct } from '../../../protocol/deploy/verify-act'
 import { exchangesHash, runIdOf, verifyObservation } from '../../../protocol/observe/witness'
+import { explainInvalidLateRun, paysPayday } from '../../../protocol/paydays/late-run'
 import { isSecondGeneration } from '../../../protocol/record/evidence'
 import { labelIn } from '../../../protocol/record/evidence-members'
-import { explainInvalidTrigger, inputOfRun, scheduledKey, triggerOf } from '../../../protocol/schedule/due'
+import { explainInvalidTrigger, inputOfRun, SCHEDULED_ONLY, scheduledKey, triggerOf } from '../../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference, tryRecoverSigner } from './replay'
 import { checkRequestContract } from './request-contract'
@@ -71,6 +72,12 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   if (!trigger) return throwDifference('The bundle has no trigger.')
   const isTimed = !isQueuedTrigger(trigger)
   replay.isQueued = 'base' in evidence && (!isTimed || isRetry(run))
+  if (run.act && paysPayday(run.act.act)) {
+    const mismatch = explainInvalidLateRun(trigger, run.act.act, run)
+    if (mismatch) throwDifference(mismatch)
+    await checkRunAct(replay, run.act)
+    return `the payday of ${new Date(run.act.act.paydayMs).toISOString()}, paid late at the owner’s request`
+  }
   if (run.act && retriesEvent(run.act.act)) {
     const mismatch = explainInvalidEventRetry(trigger, run.act.act, run)
     if (mismatch) throwDifference(mismatch)
@@ -82,7 +89,9 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)
   if (run.act) {
     if (trigger.scheduledOnly)
-      return throwDifference('run.act is present, but this workflow draws random numbers, so only its schedule starts runs.')
+      return throwDifference(
+        `run.act is present, but this workflow ${SCHEDULED_ONLY[trigger.scheduledOnly]}, so only its schedule starts runs.`,
+      )
     await checkRunAct(replay, run.act)
     assertEqual('run.triggerKey', run.triggerKey, `act:${run.act.act.nonce}`)
     return `run manually by the owner, nonce ${run.act.act.nonce}`

@@ -6,7 +6,7 @@ import { faultKeysOf, itemKeysOf } from './item-keys'
 const to = pad('0xa1', { size: 20 })
 const itemOf = (id: number, value = 1n) => ({ key: id === 0 ? zeroHash : keccak256(toHex(id)), calls: [{ to, value, data: '0x' }] })
 const ended = (items, change = {}, job = pad('0x01')) => ({
-  ...{ chain: 'eip155:1', batch: { safe: to, job, items }, hasItem: true, open: undefined, isUnique: false, isRepeated: false },
+  ...{ chain: 'eip155:1', batch: { safe: to, job, items }, open: undefined, isUnique: false, isRepeated: false },
   ...change,
 })
 const replaces = (later, earlier) => {
@@ -31,10 +31,10 @@ test('another amount replaces the item of a scheduled run but not that of a mess
   expect(replaces(ended([itemOf(1)], {}, pad('0x02')), ended([itemOf(1)]))).toBe(false)
 })
 
-test('without ids, a success replaces only calls that the workflow repeats, and a message has no key', () => {
-  const [failure, success] = [ended([itemOf(0)]), ended([itemOf(0)], { hasItem: false })]
-  expect([replaces(failure, failure), replaces(success, failure)]).toEqual([true, false])
-  expect(replaces(success, { ...failure, isRepeated: true })).toBe(true)
+test('without ids, a run replaces only calls that the workflow repeats, and a message has no key', () => {
+  const failure = ended([itemOf(0)])
+  expect(itemKeysOf(failure, [])?.key).toBeUndefined()
+  expect(replaces(failure, { ...failure, isRepeated: true })).toBe(true)
   expect(itemKeysOf({ ...failure, isUnique: true }, [])).toBeUndefined()
 })
 

@@ -16,7 +16,6 @@ export const jobKeyOf = ({ chain, safe, job }: { chain: string; safe: Hex; job: 
 interface EndedBatch {
   chain: string
   batch: SafePayload
-  hasItem: boolean
   /** The indices of the items that may not be paid as listed. Undefined if the chain could not be read. */
   open: readonly number[] | undefined
   /** Whether the run has an input of its own. Its item is then only replaced by a run with the same calls. */
@@ -62,7 +61,7 @@ export function faultKeysOf(jobKey: string, listed: readonly (Hex | undefined)[]
  * Returns the key of a batch’s item, and those of `openKeys` that the batch replaces. Returns undefined for the unkeyed calls of a message
  * or event, which no other run has anything to do with.
  */
-export function itemKeysOf({ chain, batch, hasItem, open, isUnique, isRepeated }: EndedBatch, openKeys: readonly string[]) {
+export function itemKeysOf({ chain, batch, open, isUnique, isRepeated }: EndedBatch, openKeys: readonly string[]) {
   const prefix = `${jobKeyOf({ chain, safe: batch.safe, job: batch.job })}/`
   if (isKeyed(batch)) {
     const tokens = batch.items.map(({ key, calls }) => ({ id: tokenOf(key), work: tokenOf(keccak256(concatHex([key, hashCalls(calls)]))) }))
@@ -72,12 +71,7 @@ export function itemKeysOf({ chain, batch, hasItem, open, isUnique, isRepeated }
     return { key: start + own.join(','), supersedes: coveredKeys(openKeys, start, covered) }
   }
   if (isUnique) return undefined
-  // A later payment does not make up for a missed one, so only a later failure replaces that item.
-  const [repeated, missed] = [`${prefix}repeated`, `${prefix}missed`]
-  const key = isRepeated ? repeated : missed
-  return {
-    key,
-    supersedes: hasItem && key === missed ? [repeated, missed] : [repeated],
-    replacesMissed: key === missed && openKeys.includes(missed),
-  }
+  // A later payment does not make up for a missed one, so that item has no key, and nothing replaces it.
+  const repeated = `${prefix}repeated`
+  return { key: isRepeated ? repeated : undefined, supersedes: [repeated] }
 }

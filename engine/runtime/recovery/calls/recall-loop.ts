@@ -1,13 +1,14 @@
 import { mapConcurrent } from '../../async/map-concurrent'
 import { type PollLoop, startPollLoop } from '../../async/poll-loop'
 import type { RuntimeDeps } from '../../deps'
+import { checkPaydays } from '../../paydays/check-paydays'
 import { restoredMsOf } from '../watermark'
 import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
 
 const INTERVAL_MS = 5_000
 
-/** Recalls the calls of transferred and restored deployments, and checks those that are due. Several engines may do so at once. */
+/** Recalls the calls of transferred and restored deployments, and checks the calls and paydays that are due. It is idempotent. */
 export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
   await mapConcurrent(await deps.store.dueRecalls(restoredMsOf(deps)), async (due) => {
     if (!signal?.aborted) await recallCalls(deps, due)
@@ -15,9 +16,11 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
   // The time is fixed, so that a pass ends even if a slow chain lets the first calls become due again.
   const dueMs = deps.clock.nowMs()
   for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs)
+  // Paydays come last, because one whose call the nodes have returned needs no second item.
+  await checkPaydays(deps, signal)
 }
 
-/** Starts the loop that makes every call which nodes have signed either a delivery or an open item. */
+/** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */
 export function startRecallLoop(deps: RuntimeDeps): PollLoop {
   const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
   return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {

@@ -15,7 +15,7 @@ export interface FaultItems {
 
 const RELIST_REMEDY = 'This item closes when a later run lists all of this run’s ids. Otherwise, check that they are paid, and dismiss it.'
 const DISMISS_REMEDY = 'No later run closes this item. Check that all of this run’s payments are made, and then dismiss it.'
-export const MISSED_REMEDY = 'Earlier runs have failed too. This item replaces theirs, so see the list of runs for all that were missed.'
+const MISSED_REMEDY = 'Earlier runs have failed too. This item replaces theirs, so see the list of runs for all that were missed.'
 
 /**
  * Returns the item of a scheduled run whose payments could not be encoded, for example because the list is too long. None of its ids was

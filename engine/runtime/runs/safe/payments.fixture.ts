@@ -27,12 +27,12 @@ type Detail = Awaited<ReturnType<TestEngine['getRun']>>
 export const payeeOf = (id: number): Address => pad(`0xbee${id}`, { size: 20 })
 
 /** Opens a coordinator with four nodes, on a chain that prunes state and whose finality lags, and an API that lists payments. */
-export async function openPayments() {
+export async function openPayments(otherHosts: readonly string[] = []) {
   let list: unknown[] = []
   const api = await startLoopback((_, response) =>
     response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(list)),
   )
-  const suite = await openQueueSuite({ allow: [api.host] }, { finalityLag: FINALITY_LAG })
+  const suite = await openQueueSuite({ allow: [api.host, ...otherHosts] }, { finalityLag: FINALITY_LAG })
   const { coordinator, query } = suite
   const { deps, installation, clock } = coordinator
   const watchers = await startWatchers(deps)
@@ -48,9 +48,9 @@ export async function openPayments() {
     payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings })
 
   /** Deploys a workflow whose brick `pay` uses a Safe. By default it pays the API’s list. */
-  async function deploy(safe: TestSafe, graph: Graph = listGraph(safe)) {
+  async function deploy(safe: TestSafe, graph: Graph = listGraph(safe), operators = OPERATORS) {
     const queue = await openQueue(coordinator, graph, {
-      ...secondGeneration(OPERATORS),
+      ...secondGeneration(operators),
       targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },
     })
     const forwarder = forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment: queue.id })
@@ -107,7 +107,7 @@ export async function openPayments() {
   }
 
   return {
-    ...{ coordinator, deploy, listGraph },
+    ...{ coordinator, deploy, listGraph, query, pass: suite.pass },
     url: installation.anvil.url,
     /** Lets all reports expire in a final block. */
     expire: () => suite.pass(5 * MINUTE_MS).then(finalize),

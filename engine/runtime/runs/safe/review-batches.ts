@@ -11,6 +11,7 @@ import { policyOfRun, ruleOf } from '../policy'
 import { loadSlotResults, pollIntervalMs, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
 import { type ItemReading, readItems } from './read-module'
+import { explainReusedIds } from './reused-ids'
 
 /**
  * Loads a run’s slot results, after comparing its keyed batches with the module’s records and storing what has changed. With `unsent`, it
@@ -89,9 +90,10 @@ async function reviewBatch(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   const names = await loadBatchNames(deps, loaded, report.slot)
   const idsIn = (state: ItemState) => keysIn(state).map((key) => names.ids.get(key) ?? key)
   const isFinished = status === 'delivered' || status === 'not_due'
-  const mismatch = isFinished && explainMismatch(batch, names, keysIn('unused'), keysIn('changed'))
+  const reused = isFinished ? explainReusedIds(loaded.bundle, deps.catalogue, report.node, idsIn('other')) : undefined
+  const mismatch = isFinished && (explainMismatch(batch, names, keysIn('unused'), keysIn('changed')) ?? reused)
   const open = items.flatMap(({ state, isFinal }, index) =>
-    state === 'unused' || state === 'changed' || !(isFinal || isFinished) ? index : [],
+    state === 'unused' || state === 'changed' || (reused && state === 'other') || !(isFinal || isFinished) ? index : [],
   )
   return {
     slot: report.slot,

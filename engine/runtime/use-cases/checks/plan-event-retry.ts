@@ -39,6 +39,11 @@ export async function planEventRetry(
   if (item?.closedAs !== null || old?.deploymentId !== deployment.id)
     throw refused('The run has no open event.', 'Reload the deployment’s open items.')
   const { data: sighting } = sightingSchema.safeParse(old.input)
+  if (item.canRetry && !sighting && !old.turn)
+    throw refused(
+      'This item is a missed payday, which the signed action must name.',
+      'Add the item’s paydayMs to the action, or upgrade phat.',
+    )
   if (!item.canRetry || !sighting) throw refused('This item cannot be retried.', item.remedy)
   if (clock.nowMs() - sighting.block.timeMs > MAX_EVENT_RETRY_AGE_MS) throw refused(`The event is more than ${EVENT_RETRY_DAYS} days old.`)
   const run = { triggerKey: nextAttemptKey(old.triggerKey), input: old.input }

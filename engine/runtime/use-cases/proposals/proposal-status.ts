@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { ActProposalRecord } from '../../../adapters/prisma/store'
 import { retryKey } from '../../../protocol/attest/retry'
-import { nextAttemptKey, retriesEvent } from '../../../protocol/chain-watch/event-retry'
+import { nextAttemptKey, TRIGGER_SLOT } from '../../../protocol/chain-watch/event-retry'
 import type { OwnerAct } from '../../../protocol/deploy/act'
 import { actHash } from '../../../protocol/deploy/transfer'
 import { runIdOf } from '../../../protocol/observe/witness'
@@ -51,7 +51,7 @@ export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'c
   const { act } = record.signed
   const status = statusOf(record, clock.nowMs())
   const isUnapplied = status === 'approved' && act.action !== 'transfer'
-  const retried = retriesEvent(act) ? await store.run(act.run) : null
+  const retried = act.action === 'retry' && act.slot === TRIGGER_SLOT ? await store.run(act.run) : null
   const triggerKey = retried
     ? nextAttemptKey(retried.triggerKey)
     : act.action === 'run' || (act.action === 'release' && (await store.run(runIdOf(deployment, actKey(act.nonce)))))

@@ -103,6 +103,7 @@ export async function applyTransfer(
       keyChanges: deployment.keyChanges,
       seals: losses.seals,
       lostWork: lostWorkOf(losses, { deployment: id, version: n, name: `recovered/queue/${signed.act.move}`, atMs }),
+      paydaysFromMs: losses.paydaysFromMs,
       backfillFromMs: offer.backfillFromMs,
       wokenBy: trigger?.watch ?? null,
       nextMs: trigger?.next(atMs) ?? null,

@@ -18,6 +18,8 @@ export interface Losses {
   eventsLostMs?: number
   /** Names the messages that had failed before `repeatFromMs`. */
   failures?: string
+  /** From when a schedule’s paydays may have been missed. */
+  paydaysFromMs?: number
 }
 
 /** Finds a version’s seals in the nodes’ answers, and the time from which its messages or events may have been lost. */
@@ -41,6 +43,7 @@ export async function planLosses(
   const { delivery, watch } = triggerOf(readBundle(bundleText, terms.bundleId).content, catalogue, id) ?? {}
   const sinceMs = lostSinceMs(answers, f, signedAct)
   if (delivery) return { seals, offer: { ...offer, repeatFromMs: sinceMs }, failures: describeFailedMessages(answers, f) }
+  if (!watch) return { seals, offer, paydaysFromMs: sinceMs }
   // A restored deployment has its own cursor, and the next block or threshold check replaces a missed one.
   if (existsHere || (watch?.kind !== 'event' && watch?.kind !== 'substrate-event')) return { seals, offer }
   if (recalledWatermark(answers, f) === undefined) return { seals, offer, eventsLostMs: sinceMs }

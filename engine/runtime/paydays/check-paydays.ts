@@ -1,0 +1,124 @@
+// A payday is recorded when the schedule’s cursor passes it, and is judged here once no run is working on it. No path that ends or skips a
+// run has to know of paydays: whatever has kept one from being paid, its row is still there.
+
+import { Fault } from '../../../bricks/kit'
+import type { PaydayCheck, Paydays } from '../../adapters/prisma/store'
+import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
+import { stopReasonOf } from '../../protocol/attest/tail-result'
+import { hashOf, runIdOf } from '../../protocol/observe/witness'
+import { owedWritesOf } from '../../protocol/paydays/owed-writes'
+import { triggerOf } from '../../protocol/schedule/due'
+import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
+import { ownEntryOf } from '../../workflow/graph/of-node'
+import { mapConcurrent } from '../async/map-concurrent'
+import type { RuntimeDeps } from '../deps'
+import { destinationOf } from '../destinations'
+import { isPrepared, loadVersion } from '../runs/load'
+import { outcomeOf } from '../runs/outcome'
+import { type LoadedPayday, loadPayday, type Payment } from './load-payday'
+import { describeMissedPayday } from './payday-item'
+import { readPayment } from './read-payment'
+
+const BATCH_SIZE = 100
+/** A long outage leaves thousands of paydays, which must not hold up the rest of the loop. */
+const MAX_BATCHES = 5
+const MIN_INTERVAL_MS = 5_000
+const MAX_INTERVAL_MS = 600_000
+/** An open payday is looked up on chain after this fraction of its age. */
+const BACKOFF = 16
+
+/** Closes the paydays that are paid or dismissed, and opens an item for each other one. Several engines may do so at once. */
+export async function checkPaydays(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
+  const nowMs = deps.clock.nowMs()
+  const problems = new Map<string, string>()
+  for (let batch = 0; batch < MAX_BATCHES && !signal?.aborted; batch++) {
+    const due = await deps.store.duePaydays(nowMs, BATCH_SIZE)
+    if (due.length === 0) return
+    await mapConcurrent([...new Set(due.map(({ deployment }) => deployment))], async (deployment) => {
+      try {
+        for (const row of due) if (row.deployment === deployment && !signal?.aborted) await checkRow(deps, row, problems)
+      } catch (error) {
+        deps.log(`The paydays of ${deployment} cannot be checked: ${Fault.from(error).message}`, { deployment })
+      }
+    })
+  }
+}
+
+async function checkRow(deps: RuntimeDeps, row: Paydays, problems: Map<string, string>): Promise<void> {
+  const parts = row.run && row.fromMs === row.untilMs ? [row] : await splitRange(deps, row)
+  if (row.fromMs !== row.untilMs || parts.length === 0) return deps.store.splitPaydays(row, parts)
+  await deps.store.savePayday(row, await judgePayday(deps, await loadPayday(deps, row), row, problems))
+}
+
+/** Returns the first owed times of a range, followed by the rest of it. */
+async function splitRange(deps: RuntimeDeps, { deployment, version, fromMs, untilMs, cause }: Paydays) {
+  const { content } = (await loadVersion(deps, deployment, version)).bundle
+  const [writes, trigger] = [owedWritesOf(content, deps.catalogue), triggerOf(content, deps.catalogue, deployment)]
+  // After a restore, times that look like downtime may have had runs that failed.
+  const isRestored = deps.gaps?.some((gap) => fromMs <= gap.toMs && untilMs >= gap.fromMs)
+  const isLeftOut = cause === 'pause' || (cause === 'downtime' && trigger?.missed === 'skip' && !isRestored)
+  if (!trigger || !writes.some(({ isDeclared }) => isDeclared || !isLeftOut)) return []
+  const parts: Pick<Paydays, 'fromMs' | 'untilMs'>[] = []
+  for (let atMs = trigger.next(fromMs - 1); atMs !== null && atMs <= untilMs; atMs = trigger.next(atMs)) {
+    if (parts.length === BATCH_SIZE) return [...parts, { fromMs: atMs, untilMs }]
+    parts.push({ fromMs: atMs, untilMs: atMs })
+  }
+  return parts
+}
+
+/** `problems` has the chains that have failed in this pass, so that each costs one timeout. */
+async function judgePayday(
+  deps: RuntimeDeps,
+  payday: LoadedPayday,
+  { cause }: Paydays,
+  problems: Map<string, string>,
+): Promise<PaydayCheck> {
+  const { payments, paydayMs } = payday
+  const run = runIdOf(payday.deployment.id, payday.triggerKey)
+  const ids = payments.map(({ account, keys }) => keys && [jobKeyOf(account), keys])
+  const work = ids.includes(undefined) ? null : hashOf('phat.payday/1', ids)
+  if (payday.run?.endedMs === null) return { run, work, checkMs: 0 }
+
+  const nowMs = deps.clock.nowMs()
+  const unpaid: Payment[] = []
+  let isFinal = true
+  for (const payment of payday.isDismissed ? [] : payments) {
+    if (await isHandledByRun(deps, payday, payment)) continue
+    const { chain } = payment.account
+    try {
+      const reading = problems.has(chain) ? undefined : await readPayment(deps, payday, payment)
+      // A chain that mines on demand must be made to show the expiry.
+      if (reading?.awaited && nowMs > reading.awaited.validUntilMs) await destinationOf(chain).confirmExpiry(deps, run, reading.awaited)
+      if (reading?.isPaid) isFinal &&= reading.isCertain
+      else unpaid.push(payment)
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error
+      problems.set(chain, error.message)
+      unpaid.push(payment)
+    }
+  }
+  const problem = unpaid.map(({ account }) => problems.get(account.chain)).find(Boolean)
+  const ageMs = nowMs - (payday.run?.endedMs ?? (problem ? nowMs : paydayMs))
+  const checkMs = nowMs + Math.ceil(Math.min(Math.max(ageMs / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS))
+  if (unpaid.length === 0) return { run, work, checkMs: isFinal ? null : checkMs }
+  return { run, work, checkMs, missed: await describeMissedPayday(deps, payday, { cause, unpaid, problem }) }
+}
+
+/** Whether a payday’s run has delivered a payment, has an item for its call, or has a quorum for the result that it is not due. */
+async function isHandledByRun(deps: RuntimeDeps, payday: LoadedPayday, { node, slot }: Payment): Promise<boolean> {
+  const { store, catalogue } = deps
+  const loaded = payday.run && { ...payday, run: payday.run }
+  if (!loaded) return false
+  if (await store.itemState(loaded.run.id, slot)) return true
+  if (!isPrepared(loaded)) return false
+  const { id, status, act, prepared } = loaded.run
+  if ((await store.attestations(id)).filter((one) => one.slot === OUTCOME_SLOT).length < prepared.committee.q) return false
+  const { reports, traces, code } = await outcomeOf(deps, loaded)
+  if (reports.some((report) => report.node === node)) return status === 'settled'
+  const trace = ownEntryOf(traces, node)
+  // The owner has asked a late run to pay. Its sources may no longer show what was due, so it cannot close the payday unpaid.
+  if (act || trace?.state !== 'skipped') return false
+  const isStoppedByFault =
+    stopReasonOf(loaded.bundle.content.plan.steps, traces, catalogue) !== undefined && Object.values(traces).some(({ fault }) => fault)
+  return trace.isNothingDue ?? (code === undefined && !trace.because && !isStoppedByFault)
+}
