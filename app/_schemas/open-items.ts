@@ -22,6 +22,10 @@ const openItemSchema = z.object({
     .boolean()
     .meta({ description: 'Whether the owner may have the call signed again, once its report has expired, or retry the event.' }),
   retryAfterMs: timeMs.optional().meta({ description: 'A call can be signed again once a block after this time is final.' }),
+  needsDeclaration: z
+    .boolean()
+    .optional()
+    .meta({ description: 'Another call has used this run’s id, so the action `retry` needs `unpaid: true`.' }),
   call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
   paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
   reason: z.string(),

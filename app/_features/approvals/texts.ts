@@ -22,7 +22,7 @@ export function explainAct(act: OwnerAct): string {
     case 'retry':
       if (act.paydayMs) return `The workflow pays the missed payday of ${formatUtc(act.paydayMs)}, with what its sources show now.`
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
-      return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.`
+      return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.${act.unpaid ? ' The owner declares it unpaid. If that is wrong, it is made twice, so check the receiver in a block explorer.' : ''}`
     case 'transfer':
       return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`
     default:

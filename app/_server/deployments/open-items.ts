@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
-import { deliverableUntilMs, paydayOfItem } from '@/engine/server'
+import { deliverableUntilMs, isSlotTaken, paydayOfItem } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
@@ -26,6 +26,7 @@ const callsSchema = z.array(
     validUntilMs: z.number(),
     bundleText: z.string().nullable(),
     slot: z.int(),
+    code: z.string().nullable(),
   }),
 )
 const callNamesSchema = z.object({ settlements: z.array(z.object({ slot: z.int(), call: z.object({ name: z.string() }).optional() })) })
@@ -35,14 +36,23 @@ async function describeCalls(runIds: readonly string[]) {
   const rows = await database()
     .$queryRaw`select o.run_id || '/' || o.slot as key, o.slot, o.chain, o.valid_until_ms::float8 as "validUntilMs",
       coalesce(r.report_ms, o.valid_until_ms - (v.signed_act #>> '{act,terms,validityMs}')::bigint)::float8 as "observedAtMs",
+      (select e.data->>'code' from event e where e.run_id = o.run_id and e.type = 'settlement.failed' and e.data->>'slot' = o.slot::text
+        order by e.seq desc limit 1) as code,
       case when starts_with(o.chain, 'polkadot:') then (select text from bundle where cid = v.bundle_cid) end as "bundleText"
     from open_item o join run r on r.id = o.run_id join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
     where o.run_id = any(${runIds}::text[]) and o.kind = 'call' and o.chain is not null and o.valid_until_ms is not null`
   return new Map(
-    callsSchema.parse(rows).map(({ key, slot, bundleText, ...report }) => {
+    callsSchema.parse(rows).map(({ key, slot, bundleText, code, ...report }) => {
       const settlements = bundleText === null ? [] : callNamesSchema.parse(JSON.parse(bundleText)).settlements
       const call = settlements.find((step) => step.slot === Math.floor(slot / 256))?.call?.name
-      return [key, { retryAfterMs: deliverableUntilMs(report), ...(call && { call }) }]
+      return [
+        key,
+        {
+          retryAfterMs: deliverableUntilMs(report),
+          ...(call && { call }),
+          ...(code !== null && isSlotTaken({ code }) && { needsDeclaration: true }),
+        },
+      ]
     }),
   )
 }

@@ -78,7 +78,7 @@ function describeAction(act: Review['act']): string {
     case 'retry':
       if (act.paydayMs) return `to pay the missed payday of ${new Date(act.paydayMs).toISOString()}, with what the sources show now`
       if (act.slot < 0) return `to retry the chain event of the run ${act.run}, after the events that followed it`
-      return `to sign the call in slot ${act.slot} of the run ${act.run} again`
+      return `to sign the call in slot ${act.slot} of the run ${act.run} again${act.unpaid ? '. The owner declares it unpaid; if that is wrong, it is made twice' : ''}`
     case 'release':
       return 'to let the ranges in the text below through the jump limit, and to start one run if the trigger allows it'
     case 'run':

@@ -29,6 +29,7 @@ const OPTIONS = {
   margin: { type: 'string' },
   for: { type: 'string' },
   item: { type: 'string' },
+  unpaid: { type: 'boolean' },
   until: { type: 'string' },
   from: { type: 'string' },
   keep: { type: 'string', multiple: true },
@@ -69,7 +70,7 @@ phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--marg
 phat deployments checklist ID|FILE [--key-file KEY] [--consumer NAME] [--waive ITEM --reason TEXT] [--unwaive ITEM]
 phat deployments safe ID|FILE [--key-file KEY] [--out DIR]
 phat deployments items ID|FILE [--key-file KEY]
-phat deployments retry ID|FILE --item ITEM --key-file KEY [--follow]
+phat deployments retry ID|FILE --item ITEM --key-file KEY [--unpaid] [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
 phat deployments proposals ID|FILE [--key-file KEY]
 phat deployments withdraw LINK [--key-file KEY]
@@ -112,6 +113,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --margin PERCENT      how much further than the held value a price may move (default: 50)
   --for DURATION        how long the ranges pass, up to 7d (default: 6h, or 48h if the release starts no run)
   --item ITEM           an open item as items prints it, such as 12 or 12/0
+  --unpaid              for retry: declare that the call was not made, although the chain has accepted one under its run’s id
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
   --consumer NAME       with checklist, record what reads the feeds: aave, morpho, compound, euler, liquity-v1, liquity-v2 or own; none removes the answer
                         Details follow after commas, as in euler,max-age=2h or own,max-age=2h,decimals=18,history=full
@@ -149,6 +151,7 @@ The installation may have withheld an approved version from the nodes. If that v
     }
     const action = ACTIONS.find((one) => one === verb)
     if (!action || rest.length > 1) throw new UsageError(`Specify list, or else one of ${ACTIONS.join(', ')} with one id, file or link.`)
+    if (values.unpaid && action !== 'retry') throw new UsageError('--unpaid applies only to retry.')
     if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
     if (action === 'checklist') return runChecklist(rest[0], values)
     if (action === 'safe') return (await import('../deploying/safe-grants')).runSafe(rest[0], values)
@@ -174,7 +177,7 @@ The installation may have withheld an approved version from the nodes. If that v
         remote.client,
         signer,
         { ...selected, values: values.value },
-        item && { run: item.runId, slot: item.slot },
+        item && { run: item.runId, slot: item.slot, ...(values.unpaid && { unpaid: true }) },
       )
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
       const { runId } = started

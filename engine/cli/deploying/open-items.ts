@@ -72,7 +72,7 @@ async function printOpenItems(client: Client, id: string, json: boolean): Promis
       ? ''
       : retryAfterMs === null
         ? `To retry it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
-        : `It can be signed again after ${formatTime(retryAfterMs)}.`
+        : `It can be signed again after ${formatTime(retryAfterMs)}${item.needsDeclaration ? ', with --unpaid' : ''}.`
     console.log(`\n${oneLine(`${nameOf(item)}: ${kind}${place}, open since ${formatTime(openedMs)}`)}`)
     for (const line of [reason, remedy, retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)
   }

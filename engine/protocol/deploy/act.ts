@@ -180,6 +180,8 @@ export const retryActSchema = z.strictObject({
   paydayMs: common.expiryMs.exactOptional(),
   run: hexSchema(32),
   slot: z.int().min(-1).max(1_000_000),
+  /** The owner declares that the call was not made, although the chain has accepted one under its run’s id. */
+  unpaid: z.literal(true).exactOptional(),
 })
 
 /** Every act except `retry`. Evidence before format 5 holds only these. */
@@ -256,6 +258,9 @@ export const startsRun = ({ action }: Pick<OwnerAct, 'action'>): boolean => acti
 
 /** Whether an act starts a run with values that the owner has typed. */
 export const hasValues = (act: OwnerAct | undefined): boolean => act !== undefined && 'values' in act
+
+/** Whether an act declares a call unpaid. */
+export const declaresUnpaid = (act: OwnerAct | undefined): boolean => act !== undefined && 'unpaid' in act
 
 /** An approver’s signature over an act’s `approvalMessage`. */
 export const approvalSchema = z.strictObject({ key: ownerKeySchema, signature: z.string().regex(/^0x(?:[0-9a-f]{2}){64,66}$/) })

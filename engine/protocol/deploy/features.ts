@@ -10,6 +10,7 @@ interface RunFacts {
   hasLedgerSignature?: boolean
   isEventRetry?: boolean
   isLatePayday?: boolean
+  declaresUnpaid?: boolean
   hasValues?: boolean
   releases?: readonly unknown[]
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
@@ -59,6 +60,13 @@ export const LATE_PAYDAYS: Feature = {
   inRun: ({ isLatePayday = false }) => isLatePayday,
 }
 
+/** The owner’s `retry` act with the declaration `unpaid`. */
+export const UNPAID_CALLS: Feature = {
+  name: 'unpaid-calls',
+  title: 'calls that are declared unpaid',
+  inRun: ({ declaresUnpaid = false }) => declaresUnpaid,
+}
+
 /** The owner’s `release` act. */
 export const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
 
@@ -92,6 +100,7 @@ export const FEATURES: readonly Feature[] = [
   LATE_PAYDAYS,
   RELEASES,
   CARRIED_STATE,
+  UNPAID_CALLS,
   { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },
 ]
 

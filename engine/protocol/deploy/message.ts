@@ -22,6 +22,7 @@ export function actMessage(act: OwnerAct): string {
     throw new Fault('act_unfit', 'Only a resume with text version 2 can catch up.', {
       remedy: act.action === 'resume' ? 'Add a text with version 2.' : 'Remove catchUp.',
     })
+  if ('unpaid' in act && act.slot < 0) throw new Fault('act_unfit', 'Only a call can be declared unpaid.', { remedy: 'Remove unpaid.' })
   if (act.action === 'transfer' || act.action === 'retry') return secondText(act, act.text)
   if (!act.text) return firstText(act)
   return act.text.version === 3 && 'terms' in act ? thirdText(act, act.text) : secondText(act, act.text)

@@ -42,6 +42,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     ...(terms ? places(terms.targets) : []),
     ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
     ...(paydayMs === undefined ? [] : [`Payday: ${new Date(paydayMs).toISOString()}`]),
+    ...('unpaid' in act ? ['I declare that this call was not made'] : []),
     ...('catchUp' in act ? ['Catch up: missed chain events start runs'] : []),
     ...(act.action === 'release' ? [`These ranges pass until: ${formatTime(act.untilMs)}`, ...act.ranges.map(rangeLine)] : []),
     ...('values' in act ? act.values.flatMap(valueLines) : []),

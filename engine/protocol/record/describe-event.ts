@@ -1,5 +1,6 @@
 import { isOperator } from '../committee/committee'
 import type { RunEvent } from './events'
+import { isSlotTaken } from './failed-deliveries'
 
 /** An event for display: what happened, a related figure or id, and whether it went well. */
 export interface EventDescription {
@@ -50,6 +51,7 @@ export function describeEvent(event: RunEvent, nameOf: (worker: string) => strin
         ? description('Included in a block', count(event.data.block), 'ok')
         : description('Included, delivery failed', count(event.data.block), 'bad')
     case 'settlement.failed':
+      if (isSlotTaken(event.data)) return description('Run id already used', slotOf(event.data.slot), 'bad')
       return description(
         event.data.sent ? 'Delivery reverted' : event.data.revert ? 'Not sent, would revert' : 'Not sent',
         event.data.revert?.reason ?? slotOf(event.data.slot),

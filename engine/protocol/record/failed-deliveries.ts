@@ -3,6 +3,12 @@ import type { RunEvent, RunEventData } from './events'
 /** A report whose receiver reverted, in a simulation or in a mined transaction. */
 export type FailedDelivery = RunEventData<'settlement.failed'>
 
+/** The failures of a call whose slot another transaction has used, with a payload that differs or cannot be compared. */
+export const SLOT_TAKEN_CODES: readonly string[] = ['call_differs', 'call_unverified']
+
+/** Whether another call has used a failed call’s slot. Members then insist on the run’s state, so only the owner can still have the call made. */
+export const isSlotTaken = (failure: { code?: string | undefined } | undefined): boolean => SLOT_TAKEN_CODES.includes(failure?.code ?? '')
+
 /**
  * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, a group refuses
  * what was observed before it was unfrozen, an anchor rejects an expired signer set, a report’s content is signed, and
@@ -10,6 +16,7 @@ export type FailedDelivery = RunEventData<'settlement.failed'>
  */
 const PERMANENT_FAILURES = new Set([
   'attestation_shortfall',
+  ...SLOT_TAKEN_CODES,
   ...['feed_moved', 'group_frozen', 'set_expired'],
   ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { RunEvent } from './events'
+import { isSlotTaken } from './failed-deliveries'
 import { foldWriteResults } from './fold-write-results'
 
 /** How far a write has come, for a webhook’s caller who has got no response. */
@@ -38,7 +39,7 @@ export function writeProgressOf(
     if (!('slot' in data) || Math.floor(data.slot / 256) !== write.slot) continue
     if (type === 'settlement.broadcast' || type === 'settlement.reorged') progress = { state: 'sent', transaction: data.hash }
     else if (type === 'settlement.included' && data.delivered) progress = { state: 'mined', transaction: data.hash }
-    else if (type === 'settlement.failed') progress = { state: 'reverting', reason: data.message }
+    else if (type === 'settlement.failed') progress = { state: isSlotTaken(data) ? 'unknown' : 'reverting', reason: data.message }
   }
   return progress
 }

@@ -7,6 +7,7 @@ import type { RunChange } from '../../interfaces'
 import { effectRowsOf } from '../../protocol/attest/after-write'
 import { type Attestation, OUTCOME_SLOT, type SlotReport } from '../../protocol/attest/attestation'
 import type { NewRunEvent } from '../../protocol/record/events'
+import { isSlotTaken } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
 import { askOperators, stateUnavailableFault } from '../recovery/ask-operators'
 import type { PreparedRun } from '../runs/load'
@@ -65,9 +66,11 @@ export async function adoptDeliveries(
     found.flatMap((event) => (event.type === 'settlement.skipped' ? [[event.data.slot, event.data.hash] as const] : [])),
   )
   const delivered = outcome.reports.filter(({ slot }) => hashes.has(slot))
+  const taken = found.flatMap(({ type, data }) => (type === 'settlement.failed' && isSlotTaken(data) ? data.slot : []))
+  const isUsed = ({ slot }: { slot: number }) => hashes.has(slot) || taken.includes(slot)
   const failure = { sent: false, code: 'attestation_shortfall', message: UNSIGNED, remedy: UNSIGNED_REMEDY }
   const failures = slots.flatMap(({ state, report: { slot, chain, receiver } }): NewRunEvent[] =>
-    hashes.has(slot) || state === 'failed' ? [] : [{ type: 'settlement.failed', data: { slot, chain, receiver, ...failure } }],
+    isUsed({ slot }) || state === 'failed' ? [] : [{ type: 'settlement.failed', data: { slot, chain, receiver, ...failure } }],
   )
   const steps = (await store.effects(run.id)).length > 0 ? [] : effectRowsOf(bundle, outcome)
   const effects = steps.map((step) => ({ step, status: 'failed' as const, detail: UNSIGNED, remedy: UNSIGNED_REMEDY }))
@@ -75,7 +78,8 @@ export async function adoptDeliveries(
   const { states } = statesOf(outcome, run.prepared)
   const isNextState = states?.[0]?.version === (await store.state(run.deploymentId)).version + 1
   const proof = isNextState ? await completeStateProof(deps, loaded, await store.attestations(run.id)) : []
-  const isCommitted = isNextState && delivered.some((report) => hasWrite(policyOfRun(deps.catalogue, loaded), report, 'commitsState'))
+  const isCommitted =
+    isNextState && outcome.reports.filter(isUsed).some((report) => hasWrite(policyOfRun(deps.catalogue, loaded), report, 'commitsState'))
   const signatures = await Promise.all(delivered.map((report) => readSignatures(deps, loaded, report, hashes.get(report.slot))))
   return {
     attestations: [...proof, ...signatures.flat()],

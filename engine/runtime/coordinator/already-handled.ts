@@ -8,7 +8,8 @@ import { targetReaderOf } from '../runs/target-reader'
 
 /**
  * Skips a queued run that its members observed at `observedMs`, before a restore, a recovery or a crash lost the record of it. They may never have
- * signed it, so it is an open item unless the chain shows all of its writes, and no step follows them.
+ * signed it, so it is an open item unless the chain shows all of its writes, and no step follows them. The run has no payload to compare:
+ * `checkRecoveredCalls` compares the one that the nodes have signed.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
   const isWritten = await isWrittenSince(deps, loaded, observedMs)

@@ -5,6 +5,7 @@ import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
+import { SLOT_TAKEN_CODES } from '../../protocol/record/failed-deliveries'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
@@ -31,7 +32,7 @@ const ADOPTION_RETRY_MS = 60_000
 /** A whole queue of calls may be waiting for their receiver, so each is checked after this fraction of its age. */
 const QUEUED_BACKOFF = 32
 /** The failures that do not depend on the receiver, so that a simulation says nothing about them. */
-const UNSENDABLE = new Set(['attestation_shortfall', 'call_not_repeated'])
+const UNSENDABLE = new Set([...SLOT_TAKEN_CODES, 'attestation_shortfall', 'call_not_repeated'])
 
 /**
  * Follows the undelivered reports of a run that has ended. It reopens the run if someone else has delivered one, or if one can be retried.
@@ -108,9 +109,13 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
   for (const slot of slots.filter(({ report }) => targetReaderOf(deps, report.chain))) {
     const { slot: number, chain } = slot.report
     try {
-      const hash = slot.state === 'pending' ? null : await destinationOf(chain).findDelivery(deps, loaded, slot)
-      const retry = hash === null ? await decideRetry(deps, loaded, slot) : 'never'
-      if (hash !== null) findings.events.push(await relayedEventOf(deps, loaded, slot.report, hash))
+      const known = failureOf(slot)?.code
+      // A call that could not be compared is compared again, because an RPC node may have caught up or been added.
+      const found =
+        slot.state === 'pending' || known === 'call_differs' ? null : await destinationOf(chain).findDelivery(deps, loaded, slot)
+      const retry = found ? 'never' : await decideRetry(deps, loaded, slot)
+      if (found && !found.failure) findings.events.push(await relayedEventOf(deps, loaded, slot.report, found.hash))
+      if (found?.failure && found.failure.code !== known) findings.events.push({ type: 'settlement.failed', data: found.failure })
       if (retry === 'now') retried.push(number)
       findings.isWaiting ||= retry === 'later'
     } catch (error) {

@@ -6,6 +6,7 @@ import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { UnwrittenFeed } from '../../protocol/record/unwritten-feed'
 import type { RuntimeDeps } from '../deps'
 import type { LoadedRun, PreparedRun } from '../runs/load'
+import type { FoundDelivery } from '../runs/results/confirm-delivery'
 import type { SlotResult } from '../runs/results/slot-results'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
 
@@ -51,11 +52,8 @@ export interface Destination {
     attestations: readonly Attestation[],
     transition: Omit<RunChange, 'run' | 'atMs'>,
   ): Promise<void>
-  /**
-   * Looks for a final block in which a report was delivered although the engine’s own attempt failed. Returns the transaction’s hash, an
-   * empty string if the hash cannot be found, or null if there is no such delivery.
-   */
-  findDelivery(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult): Promise<string | null>
+  /** Looks for a delivery of a report’s run and slot in a final block, and compares it with the report. Returns null if there is none. */
+  findDelivery(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult): Promise<FoundDelivery | null>
   /** Finds the feeds that did not take their values from a report to a feed or a group, which `findDelivery` has found in the transaction `hash`. */
   findUnwritten?(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport, hash: string): Promise<UnwrittenFeed[]>
   /** Whether an undelivered call can no longer be executed. Later runs wait for that, so it may act to bring it about. */

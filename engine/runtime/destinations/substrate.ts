@@ -12,6 +12,7 @@ import { advanceRun } from '../runs/advance'
 import { deliveryOf } from '../runs/delivered'
 import { joinSentences } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
+import { confirmDelivery, needsComparison } from '../runs/results/confirm-delivery'
 import type { SlotResult } from '../runs/results/slot-results'
 import { targetReaderOf } from '../runs/target-reader'
 import { unknownChainFault } from '../runs/targets'
@@ -67,10 +68,11 @@ export const substrateDestination: Destination = {
     if (await targetReaderOf(deps, report.chain)?.searchDelivery(runRef, deliveryOf(report, run.prepared))) {
       // The engine’s own batch leaves out a call that it has refused.
       const isLeftOut = !settlement && (await deps.store.settlements(run.id)).some(({ chain }) => chain === report.chain)
-      return isLeftOut ? null : ''
+      if (isLeftOut) return null
+      return needsComparison(loaded, report) ? confirmDelivery(deps, loaded, report) : { hash: '' }
     }
     const retry = (await lostRetryExpiryMs(deps, loaded, report)) === null ? null : await findLostRetry(deps, loaded, report, report.report)
-    return retry && retry !== 'unknown' ? '' : null
+    return retry && retry !== 'unknown' ? { hash: '' } : null
   },
 
   async confirmExpiry(deps, run, delivery) {

@@ -1,13 +1,16 @@
+import { readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
 import { findDeliveryHash, isDeliveredBy, type RunRef } from '../runs/evm-delivery'
 import type { PreparedRun } from '../runs/load'
+import { confirmDelivery, type FoundDelivery, needsComparison } from '../runs/results/confirm-delivery'
 import type { SlotResult } from '../runs/results/slot-results'
 import { findLostRetry } from './lost-deliveries'
 import { isRetryDelivered, lostRetryExpiryMs } from './written-before-restore'
 
 /** Implements `Destination.findDelivery` for EVM chains. */
-export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult): Promise<string | null> {
+export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult): Promise<FoundDelivery | null> {
+  const { report } = result
   const { run } = loaded
   const chain = chainOf(deps, report.chain)
   const delivery = deliveryOf(report, run.prepared)
@@ -18,10 +21,22 @@ export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, { rep
     const validUntilMs = await lostRetryExpiryMs(deps, loaded, report)
     if (validUntilMs === null) return null
     const isFinal = (retry: RunRef, slot = report.slot) => isDeliveredBy(chain, retry, { ...delivery, slot, validUntilMs }, final)
-    if (await isRetryDelivered(runRef, report, isFinal)) return ''
+    if (await isRetryDelivered(runRef, report, isFinal)) return { hash: '' }
     const retry = await findLostRetry(deps, loaded, report, report.report)
-    return retry && retry !== 'unknown' && (await isFinal({ ...runRef, run: retry.run }, retry.slot)) ? '' : null
+    return retry && retry !== 'unknown' && (await isFinal({ ...runRef, run: retry.run }, retry.slot)) ? { hash: '' } : null
   }
+  const own = isDelivered && (await findOwnTransaction(deps, result))
+  if (own) return { hash: own }
+  if (isDelivered && needsComparison(loaded, report)) return confirmDelivery(deps, loaded, report)
   // A feed’s state shows only its latest write, so an earlier write can only be found by its event.
-  return (await findDeliveryHash(chain, runRef, delivery, final)) ?? (isDelivered ? '' : null)
+  const hash = await findDeliveryHash(chain, runRef, delivery, final)
+  return hash || isDelivered ? { hash: hash ?? '' } : null
+}
+
+/** Returns the relayer’s transaction if it made the call, or else an empty text. It may only have confirmed someone else’s delivery. */
+async function findOwnTransaction(deps: RuntimeDeps, { report, settlement }: SlotResult): Promise<string> {
+  if (!settlement?.delivered || !settlement.txHash) return ''
+  const receipt = await chainOf(deps, report.chain).receipt(settlement.txHash)
+  const events = (receipt?.logs ?? []).flatMap((log) => (log.address.toLowerCase() === report.anchor ? (readDeliveryEvent(log) ?? []) : []))
+  return events.some(({ run, slot, delivered }) => delivered && run === report.report.run && slot === report.slot) ? settlement.txHash : ''
 }

@@ -19,7 +19,7 @@ import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { openItemsOf } from './open-items'
 import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
-import { failureOf, isComplete, loadSlotResults, type SlotResult, writeResultsOf } from './results/slot-results'
+import { failureOf, isComplete, isSlotUsed, loadSlotResults, type SlotResult, writeResultsOf } from './results/slot-results'
 import { isWriteRow } from './results/write-results'
 import { loadReviewedSlots, wakeForReview } from './safe/review-batches'
 import { loadStateUse, statesOf, withoutLateState } from './state'
@@ -96,7 +96,9 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
     return finishEffects(deps, { loaded, outcome, slots, why: outcome }, result)
   }
   const policy = policyOfRun(deps.catalogue, loaded)
-  const states = delivered.some(({ report }) => hasWrite(policy, report, 'commitsState')) ? statesOf(stored, run.prepared) : {}
+  const states = slots.filter(isSlotUsed).some(({ report }) => hasWrite(policy, report, 'commitsState'))
+    ? statesOf(stored, run.prepared)
+    : {}
   const why = { ...undeliveredReason(run, slots), ...(blockedFeeds && { blockedFeeds }) }
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', why, states)
   return true
@@ -114,10 +116,10 @@ export async function endUndelivered(
   const nowMs = deps.clock.nowMs()
   const untilMs = Math.max(...outcome.reports.map(({ report }) => Number(report.validUntil)))
   const { stateStoredAt } = ruleOf(policyOfRun(deps.catalogue, loaded), outcome.reports)
-  const isAwaited = nowMs < untilMs && stateStoredAt !== 'signed' && !loaded.run.letsNextStart
+  const slots = await loadSlotResults(deps, loaded.run.id, outcome.reports)
+  const isAwaited = nowMs < untilMs && !slots.every(isSlotUsed) && stateStoredAt !== 'signed' && !loaded.run.letsNextStart
   const isReserved = isAwaited && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
-  const slots = await loadSlotResults(deps, loaded.run.id, outcome.reports)
   // Such a state is stored already, unless an earlier release attested the run.
   const states = stateStoredAt === 'signed' ? statesOf(outcome, loaded.run.prepared) : {}
   const reason = joinSentences([why.reason, waiting])

@@ -10,7 +10,9 @@ import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/pol
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
 import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef, readAtOrAfter } from './evm-delivery'
+import { compareMarkedCall } from './history/compare-marked-call'
 import { wasMarked } from './history/past-marks'
+import { type CallComparison, compareEvmCall, type SignedCall } from './results/compare-call'
 
 /** Reads the feeds of one chain. */
 export interface FeedReader {
@@ -36,6 +38,12 @@ export interface TargetReader {
   outlivesExpiry(delivery: SignedDelivery): Promise<boolean>
   /** Whether a report was or may have been delivered, once it has expired. Returns undefined until then. */
   wasDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean | undefined>
+  /**
+   * The other methods know a call only by its run and slot. This one compares its payload with the one that was delivered there. Indirect
+   * evidence counts only after `lostUntilMs`, until when a report that a restore has lost could be delivered.
+   * @throws {Fault} if the chain cannot be read.
+   */
+  compareCall(call: SignedCall, lostUntilMs?: number): Promise<CallComparison>
 }
 
 /** Returns the reader of a chain of either family, or undefined if the chain is not configured. */
@@ -81,6 +89,7 @@ const evmReader = (chain: Chain): TargetReader => ({
   isDeliveryFinal: async (runRef, delivery) => isDeliveredBy(chain, runRef, delivery, await chain.final()),
   searchDelivery: async (runRef, delivery) => isDeliveredBy(chain, runRef, delivery, await chain.final()),
   hasExpired: async ({ validUntilMs }) => (await chain.final()).timeMs > validUntilMs,
+  compareCall: (call, lostUntilMs) => compareEvmCall(chain, call, lostUntilMs),
   outlivesExpiry: async () => false,
   async wasDelivered(runRef, delivery) {
     const final = await chain.final()
@@ -121,6 +130,7 @@ function substrateReader(chain: SubstrateChain): TargetReader {
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,
     searchDelivery: ({ run }, delivery) => wasMarked(chain, delivery, { run, observedAtMs: delivery.observedAtMs }),
+    compareCall: (call, lostUntilMs) => compareMarkedCall(chain, call, lostUntilMs),
     async hasExpired(delivery) {
       const final = await chain.final()
       return final.timeMs > deliverableUntilMs(delivery) && !(await outlivesExpiry(delivery, final))

@@ -16,7 +16,7 @@ import { givesWay, isCall } from './backlog'
 import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
 import { planLastBlock } from './plan-last-block'
-import { abandon, markExecuted } from './settlements'
+import { abandon, recordMarkedRun } from './settlements'
 import type { ChainView } from './view'
 
 /**
@@ -151,11 +151,7 @@ async function planDelivery(
   if (!first) return undefined
   const rows = waiting.filter(({ run }) => run === first.run).sort((a, b) => a.slot - b.slot)
   const observedAtMs = Number(first.report.observedAt)
-  if (state.mark?.run === first.run) {
-    // The run was delivered, but by none of the stored extrinsics: a member sent its own, or a restore or a pruned block lost the record.
-    const inclusion = { number: final.number, hash: final.hash, index: 0, result: { feePlanck: '0' } }
-    return void (await markExecuted(deps, rows, rows, { hash: first.txHash ?? first.run, inclusion, fee: 0n, isFinal: true }))
-  }
+  if (state.mark?.run === first.run) return void (await recordMarkedRun(deps, rows, final))
   if (!isAfterMark({ observedAtMs, run: first.run }, state.mark)) {
     const mayHaveExecuted = deps.gaps?.some(({ toMs }) => observedAtMs <= toMs) && rows.some(isCall)
     return void (await abandon(deps, rows, mayHaveExecuted ? UNKNOWN_AFTER_RESTORE : SUPERSEDED))

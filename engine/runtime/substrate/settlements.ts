@@ -1,11 +1,13 @@
 import type { Hex } from 'viem'
 import { readCallPayload } from '../../../bricks/kit/substrate/call-payload'
-import type { SettlementChange, SettlementRecord } from '../../interfaces'
+import type { SettlementChange, SettlementRecord, SubstrateBlock } from '../../interfaces'
 import type { Inclusion } from '../../protocol/polkadot/records'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
+import { isPrepared, loadRun } from '../runs/load'
+import { confirmDelivery } from '../runs/results/confirm-delivery'
 
 /** Why a delivery failed. */
 export type Failure = Pick<FailedDelivery, 'code' | 'message' | 'remedy'>
@@ -76,6 +78,22 @@ export async function markExecuted(
     if (isFinal) events.push({ type: 'settlement.final', data: { slot, hash, block } })
     const status = !isFinal ? 'included' : error ? 'reverted' : 'final'
     await change(deps, row, { status, txHash: hash, blockNumber: String(block), blockHash, gasUsed: '1', gasPriceWei, delivered }, events)
+  }
+}
+
+/**
+ * Ends the settlements of a run that none of the stored extrinsics has delivered: a member sent its own, or a restore or a pruned block lost
+ * the record. A call for another account is not compared, because its result is unknown without that extrinsic’s events.
+ */
+export async function recordMarkedRun(deps: RuntimeDeps, rows: readonly SettlementRecord[], final: SubstrateBlock): Promise<void> {
+  const inclusion = { number: final.number, hash: final.hash, index: 0, result: { feePlanck: '0' } }
+  for (const row of rows) {
+    const loaded = await loadRun(deps, row.run, ['settling'])
+    if (!loaded || !isPrepared(loaded)) return
+    const call = readCallPayload(row.payload)
+    const failure = call && !call.onBehalfOf && (await confirmDelivery(deps, loaded, row)).failure
+    if (failure) await abandon(deps, [row], failure)
+    else await markExecuted(deps, [row], rows, { hash: row.txHash ?? row.run, inclusion, fee: 0n, isFinal: true })
   }
 }
 

@@ -99,7 +99,8 @@ test('without old state or events, nodes repeat an expired call only if it was n
   await coordinator.pass(125_000)
   await expect(isLost(reader, lost.report)).rejects.toMatchObject({ code: 'retry_too_early' })
   await node.finalize()
-  expect([await isLost(reader, lost.report), await isLost(reader, delivered.report)]).toEqual([true, false])
+  expect(await isLost(reader, lost.report)).toBe(true)
+  await expect(isLost(reader, delivered.report)).rejects.toMatchObject({ code: 'retry_refused' })
   expect(await runOnce(coordinator, lost.id)).toMatchObject({ status: 'settled', prepared: { stateVersion: 0 } })
   expect(await runOnce(coordinator, delivered.id)).toMatchObject({ status: 'settled', prepared: { stateVersion: 1 } })
 

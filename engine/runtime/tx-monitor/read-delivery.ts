@@ -15,6 +15,7 @@ import { lowerAddress } from '../relayer/relay'
 import { isDeliveredBy, readAtOrAfter } from '../runs/evm-delivery'
 import { isPrepared, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import { confirmDelivery, needsComparison } from '../runs/results/confirm-delivery'
 import { findUnwrittenFeeds } from './read-group-writes'
 
 /** What a mined transaction did with its report. */
@@ -47,7 +48,16 @@ export async function readDelivery(
     return { delivered, failure, ...(answeredBy && { answeredBy }) }
   }
   if (decodeGroupWrite(settlement.payload)) return { delivered, ...(await readGroupWrites(deps, chain, settlement, receipt)) }
-  return logged && (await isIgnoredByFeed(deps, chain, settlement, receipt)) ? { delivered, superseded: true } : { delivered }
+  if (!logged) return compareEarlierDelivery(deps, settlement)
+  return (await isIgnoredByFeed(deps, chain, settlement, receipt)) ? { delivered, superseded: true } : { delivered }
+}
+
+/** The anchor has ignored the transaction, because another one had delivered its run and slot. */
+async function compareEarlierDelivery(deps: RuntimeDeps, settlement: SettlementRecord): Promise<MinedDelivery> {
+  const found = await loadReport(deps, settlement)
+  if (!found || !needsComparison(found.loaded, found.report)) return { delivered: true }
+  const { failure } = await confirmDelivery(deps, found.loaded, found.report)
+  return failure ? { delivered: false, failure: { ...failure, sent: true } } : { delivered: true }
 }
 
 async function readGroupWrites(

@@ -8,7 +8,7 @@ import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/re
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../protocol/committee/committee'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
-import { hasValues } from '../../protocol/deploy/act'
+import { declaresUnpaid, hasValues } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import { hasLedgerSignature } from '../../protocol/deploy/approvers/ledger-signatures'
 import { evidenceNeedsOf } from '../../protocol/deploy/features'
@@ -26,6 +26,7 @@ import {
 } from '../../protocol/record/evidence'
 import { participantsOf } from '../../protocol/record/evidence-members'
 import { unsignedPartOf } from '../../protocol/record/evidence-unsigned'
+import { foldFailedDeliveries, isSlotTaken } from '../../protocol/record/failed-deliveries'
 import { foldBatchReviews, foldSkippedReports } from '../../protocol/record/fold-settlements'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { joinRuntimes } from '../../protocol/record/runtimes'
@@ -154,16 +155,19 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       digest,
     })),
     attestations: attestations.map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
-    settlements: [...skipped, ...settlements.filter(({ slot }) => !skipped.some((one) => one.slot === slot && one.status === 'final'))].map(
-      ({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
-        slot,
-        chain,
-        status,
-        txHash,
-        blockNumber: blockNumber === null ? null : String(blockNumber),
-        blockHash,
-      }),
-    ),
+    settlements: [
+      ...skipped,
+      ...settlements.filter(
+        ({ slot }) => !skipped.some((one) => one.slot === slot && (one.status === 'final' || isSlotTaken({ code: one.status }))),
+      ),
+    ].map(({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
+      slot,
+      chain,
+      status,
+      txHash,
+      blockNumber: blockNumber === null ? null : String(blockNumber),
+      blockHash,
+    })),
   }
   const quotes = act.terms.enclave && { enclaves: await store.enclaveClaims(participantsOf(parts), agreement?.nowMs ?? dueMs) }
   const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
@@ -176,6 +180,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     ...prepared,
     isLatePayday: paysPayday(run.act?.act),
     hasValues: hasValues(run.act?.act),
+    declaresUnpaid: declaresUnpaid(run.act?.act),
     isEventRetry: retriesEvent(run.act?.act),
   }
   const needs = evidenceNeedsOf([act.terms, ...earlierTerms], runFacts, bundle.content.plan.steps)
@@ -197,7 +202,7 @@ async function loadWholeRun({ store }: CaseDeps, id: Hex) {
   return run
 }
 
-/** Lists the reports that another transaction delivered, or made unnecessary: a feed write before a restore, an answer or a payment. */
+/** Lists the reports that another transaction delivered, displaced or made unnecessary: a feed write before a restore, an answer or a payment. */
 async function skippedSettlements({ store }: CaseDeps, run: Hex) {
   const events = await store.events(run, 0)
   const skipped = foldSkippedReports(events).map(({ slot, chain, hash, isAnswered, isRelayed }) => {
@@ -207,7 +212,10 @@ async function skippedSettlements({ store }: CaseDeps, run: Hex) {
   const paid = foldBatchReviews(events).flatMap(({ slot, chain, status }) =>
     status === 'not_due' ? { slot, chain, status: ALREADY_PAID, txHash: null } : [],
   )
-  return [...skipped, ...paid].map((settlement) => ({ ...settlement, blockNumber: null, blockHash: null }))
+  const taken = foldFailedDeliveries(events)
+    .filter(isSlotTaken)
+    .map(({ slot, chain, code }) => ({ slot, chain, status: code, txHash: null }))
+  return [...skipped, ...paid, ...taken].map((settlement) => ({ ...settlement, blockNumber: null, blockHash: null }))
 }
 
 async function drawnCommittee(deps: CaseDeps, run: RunRecord, prepared: Prepared, terms: DeploymentTerms): Promise<DrawnCommittee> {

@@ -6,10 +6,12 @@ import { withDecimalStrings } from '../../protocol/attest/families'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
+import { UNPAID_CALLS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
-import { operatorsOf } from '../../protocol/deploy/terms'
+import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import { paysPayday } from '../../protocol/paydays/late-run'
+import { foldFailedDeliveries, isSlotTaken } from '../../protocol/record/failed-deliveries'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { recoveredRetryInput } from '../recovery/calls/recovered-retry'
 import { stoppedByAdmin } from '../runs/admin-stop'
@@ -71,14 +73,24 @@ export async function planRetry(
   if (conflict) throw refused(conflict.reason, 'Look at the deployment’s later runs, and try again if the item stays open.')
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
-  if (!(await isLost(reader, input))) {
+  const failure = foldFailedDeliveries(await deps.store.events(act.run, 0)).find(({ slot }) => slot === act.slot)
+  if (!(await isLost(reader, input, { unpaid: act.unpaid === true, isSlotTaken: isSlotTaken(failure) }))) {
     // The wake-up makes the engine record the delivery, which closes the item.
     const atMs = deps.clock.nowMs()
     if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
+  if (act.unpaid) await checkUnpaidSupport(deps, await loadVersion(deps, id, version))
   await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
+}
+
+async function checkUnpaidSupport({ store }: ActDeps, { terms }: LoadedVersion): Promise<void> {
+  const operators = operatorsOf(terms)
+  if (!operators) return
+  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
+  if (nodes.filter((node) => node?.about?.features?.includes(UNPAID_CALLS.name)).length < quorumOfTerms(terms).q)
+    throw refused('Too few of the operators’ nodes can sign a call that is declared unpaid.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
 /** A call can be signed again only once, so that is not spent on a batch that the Safe would refuse. */
@@ -119,6 +131,7 @@ async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Prom
   if (!found) throw notOpen()
   const { chain, anchor, payload, report, digest } = found
   const signatures = attestations.flatMap((one) => (one.digest === digest ? one.signature : []))
+  if (signatures.length < prepared.committee.q) throw refused('Too few members have signed the call.', BY_HAND)
   const committee = { signedAct: old.version.signedAct, epoch, randomness: prepared.randomness, epochBlock: prepared.epochBlock, draw }
   return { chain, anchor, payload, report: withDecimalStrings(report), signatures, committee }
 }

@@ -2,6 +2,7 @@
 import { RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
+import { FormDialog } from '@/app/_client/form-dialog'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { announceProposal } from '@/app/_editor/deploy/approvers/announce-proposal'
@@ -17,12 +18,19 @@ import { useNow } from '@/app/_ui/use-now'
 import { openItemTexts } from './texts'
 
 /** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again, or retries an event. */
-export function SignAgainButton({ deployment, item: { runId: run, slot, retryAfterMs } }: { deployment: Deployment; item: OpenItem }) {
+export function SignAgainButton({
+  deployment,
+  item: { runId: run, slot, retryAfterMs, needsDeclaration },
+}: {
+  deployment: Deployment
+  item: OpenItem
+}) {
   const texts = { ...openItemTexts.retry, ...(slot < 0 && openItemTexts.retryEvent) }
   const { id, name, owner, instance, status, approvers } = deployment
   const { account, isGone } = useWallet()
   const walletRequest = useWalletRequest()
   const [isSigning, setSigning] = useState(false)
+  const [isDeclaring, setDeclaring] = useState(false)
   const isValid = (useNow() ?? 0) <= (retryAfterMs ?? -1)
   const mutation = useMutation(
     async (address: string) => {
@@ -30,8 +38,9 @@ export function SignAgainButton({ deployment, item: { runId: run, slot, retryAft
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
       const expiryMs = expiryOfAct({ action: 'retry' }, approvers, nowMs)
       const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs }
+      const call = { deployment: id, run, slot, ...(needsDeclaration && { unpaid: needsDeclaration }) }
       setSigning(true)
-      const signed = await signAct({ action: 'retry', ...envelope, deployment: id, run, slot }, signal).finally(() => setSigning(false))
+      const signed = await signAct({ action: 'retry', ...envelope, ...call }, signal).finally(() => setSigning(false))
       const sent = await sendAct({ signed }, approvers, (body) => callApi(routes.runDeployment, { params: { id }, body }))
       if (!sent.isDone) return announceProposal(sent.proposal)
       const { runId } = sent.reply
@@ -40,6 +49,10 @@ export function SignAgainButton({ deployment, item: { runId: run, slot, retryAft
     { onError: toastProblem(texts.failed), onSettled: () => Promise.all([refreshQueries('deployments'), refreshQueries('runs')]) },
   )
   const reason = status !== 'running' ? texts.notRunning : isValid ? texts.tooEarly(formatUtc(retryAfterMs ?? 0)) : undefined
+  function sign() {
+    setDeclaring(false)
+    if (account) mutation.run(account.address)
+  }
   return (
     <div className="flex flex-col items-start gap-2 sm:items-end">
       <Button
@@ -47,10 +60,22 @@ export function SignAgainButton({ deployment, item: { runId: run, slot, retryAft
         icon={<RotateCcw size={14} aria-hidden="true" />}
         busy={mutation.busy}
         disabledReason={notOwnerReason(account, isGone, owner) ?? reason}
-        onClick={() => account && mutation.run(account.address)}
+        onClick={needsDeclaration ? () => setDeclaring(true) : sign}
       >
         {texts.label}
       </Button>
+      {isDeclaring && (
+        <FormDialog
+          title={texts.unpaid.title}
+          text={texts.unpaid.text}
+          mutation={{ busy: mutation.busy }}
+          submit={{ label: texts.unpaid.submit }}
+          onSubmit={sign}
+          onClose={() => setDeclaring(false)}
+        >
+          <p className="text-sm text-warn">{texts.unpaid.warning}</p>
+        </FormDialog>
+      )}
       {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
     </div>
   )

@@ -8,6 +8,7 @@ export const openItemTexts = {
   hint: (total: number) => `${formatCount(total)} accepted, but not carried out`,
   failed: 'The open items could not be loaded',
   kinds: { trigger: 'Not handled', call: 'Call not delivered', feed: 'Feed not written' },
+  unconfirmed: 'Call not confirmed',
   run: (number: number) => `Run ${formatCount(number)}`,
   target: (chain: string) => `on ${chain}`,
   newer: 'Newer',
@@ -30,6 +31,12 @@ export const openItemTexts = {
     done: 'A new run signs the call again',
     open: 'Open the run',
     failed: 'The call is not signed again',
+    unpaid: {
+      title: 'Declare this call unpaid?',
+      text: 'The chain has already accepted a call under this run’s id. Its values differ, or cannot be read.',
+      warning: 'Look the receiver up in a block explorer first. If that call has done this work, it is done twice.',
+      submit: 'Declare unpaid and sign',
+    },
   },
   retryEvent: {
     label: 'Retry',

@@ -42,7 +42,7 @@ export const effectCodes: CodeGroup = {
     write_result_unknown: {
       title: 'The result of a write is unknown',
       cause:
-        'The steps after a write did not run. Either no final block showed the result within a day of the call’s expiry, or the call was made before a restore, possibly with other values.',
+        'The steps after a write did not run. Either no final block showed the result within a day of the call’s expiry, or another transaction has made the call, possibly with other values.',
       remedy: 'Look the call up in a block explorer. If its chain was unreachable, choose Send again on the run’s page to check again.',
     },
     response_before_finality: {

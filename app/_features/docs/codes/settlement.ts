@@ -207,6 +207,20 @@ export const settlementCodes: CodeGroup = {
       cause: 'The chain’s settings specify a fee type that this chain does not support.',
       remedy: 'Set the chain’s fee kind to legacy.',
     },
+    call_differs: {
+      title: 'Another call has used the run’s id',
+      cause:
+        'The chain accepts each of a run’s calls once, and had accepted one with other values. The run was repeated after a restore, or by a second copy of the installation. The workflow’s state counts this call as made.',
+      remedy:
+        'Look the other call up in a block explorer. If this work is still owed, choose Sign again on the open item and declare the call unpaid. Otherwise dismiss the item.',
+    },
+    call_unverified: {
+      title: 'The delivered call cannot be compared',
+      cause:
+        'Another transaction has delivered a call under this run’s id, and its values cannot be read. The RPC nodes lack that history, or the call went through another contract.',
+      remedy:
+        'Look the receiver up in a block explorer. If it has received this call, dismiss the open item. Otherwise choose Sign again and declare the call unpaid.',
+    },
     nonce_taken: {
       title: 'Nonce already used',
       cause: 'Another transaction from the relayer was mined with the same nonce.',

@@ -30,7 +30,15 @@ const RESTORED =
   'A report of this file was not sent. The installation states that the run had written that feed before a restore, with a report that the file does not contain.'
 const ANSWERED = 'The answer in this file was not delivered. The installation states that another transaction had answered the request.'
 const PAID = 'The Safe’s calls in this file were not made. The installation states that the ids of all their items had been used before.'
-const UNSENT = { [WRITTEN_BEFORE_RESTORE]: RESTORED, [ALREADY_ANSWERED]: ANSWERED, [ALREADY_PAID]: PAID }
+const UNSENT = {
+  [WRITTEN_BEFORE_RESTORE]: RESTORED,
+  [ALREADY_ANSWERED]: ANSWERED,
+  [ALREADY_PAID]: PAID,
+  call_differs:
+    'A call in this file was not made. The installation states that a call with other values had been delivered under this run’s id.',
+  call_unverified:
+    'A call in this file may not have been made. The installation states that it could not read the values that were delivered under this run’s id.',
+}
 const NAMES = 'The owner chose the names. Compare each address with the one that its operator has published.'
 const OMITTED = 'The installation chooses what the file includes, so a missing signature does not prove that an operator failed.'
 

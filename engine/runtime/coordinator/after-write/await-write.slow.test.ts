@@ -231,6 +231,64 @@ test('a result that stays unknown and a message that is given up become open ite
   expect([received, await statusOf(run), await itemsOf(run)]).toEqual([[`/paid ${await hashOf(run)}`], 'settled', []])
 })
 
+test('a call whose slot a lost report has used with other values announces a failure, and is made once it is declared unpaid', async () => {
+  const ordering = harvestGraph(
+    {
+      start: ['webhook', 2, { ...webhook, fields: { id: 'decimal', order: 'decimal' }, sample: '{"id":"1","order":"1"}' }],
+      dedupe: ['dedupe', 2],
+      harvest: ['contract-write', 4, { mode: 'function', signature: 'pay(uint256 id)' }],
+      ...{ good: tell('paid'), bad: tell('failed') },
+    },
+    'start.order>dedupe.value dedupe.value>harvest.id harvest.transaction>good.body harvest.reason>bad.body',
+  )
+  const payer = engine.createOwner('copied')
+  const deployment = await engine.deploy(payer, ordering, { ...secondGeneration([]), targets: terms.targets })
+  const send = async (id, order) =>
+    (await started(engine.api().deliver(deployment, signedMessage(JSON.stringify({ id, order }), clock.nowMs())))).run
+  const settle = () =>
+    step()
+      .then(() => step())
+      .then(finish)
+  const paid = async () => (await chain.paidIds(payroll)).filter((id) => id > 100)
+  const opening = await send('1', '101')
+  await model.whileMining(() => engine.register(opening))
+  await settle()
+
+  await engine.backUp()
+  await setLocked(true)
+  await send('2', '102')
+  await step()
+  const [lost] = await outsider.collect({ deployment })
+  await engine.restore()
+  await engine.forgetRestores()
+  await setLocked(false)
+  const run = await send('2', '103')
+  received.length = 0
+  await step()
+  await chain.send(lost.anchor, lost.settle, true)
+  await settle()
+  const items = () => engine.database.openItems(deployment)
+  expect([await paid(), await statusOf(run), await items()]).toMatchObject([[101, 102], 'failed', [{ run, canRetry: true }]])
+  expect(received).toEqual([expect.stringMatching(/^\/failed .*other values/)])
+  const verify = async (id) => verifyEvidence(await engine.api().getEvidence(id), engine.deps().catalogue)
+  expect(await verify(run)).toMatchObject({ ok: true })
+  expect(JSON.stringify(await verify(run))).toContain('A call in this file was not made.')
+
+  // The state counts the order, so the item is the only way to pay it.
+  const repeated = await send('3', '103')
+  await step()
+  expect(await statusOf(repeated)).toBe('skipped')
+  const common = { action: 'retry', instance: engine.instance, owner: payer.key, text: { version: 2, name: 'A feed', address: payer.key } }
+  const retry = (more) =>
+    engine.api().act(engine.sign(payer, { act: { ...common, nonce: payer.nextNonce(), deployment, run, slot: 0, ...more } }))
+  await expect(retry()).rejects.toMatchObject({ code: 'retry_refused', remedy: expect.stringContaining('--unpaid') })
+  const again = await retry({ unpaid: true })
+  await settle()
+  await expect(retry({ unpaid: true })).rejects.toMatchObject({ code: 'retry_refused' })
+  expect([await paid(), await items(), await verify(again.run)]).toMatchObject([[101, 102, 103], [], { ok: true }])
+  expect((await engine.api().getEvidence(again.run)).features).toContain('unpaid-calls')
+})
+
 test('neither a step that fails after the write nor a repeat of a lost run with other values announces anything, and each opens an item', async () => {
   const dividing = harvestGraph(
     {
@@ -260,7 +318,7 @@ test('neither a step that fails after the write nor a repeat of a lost run with 
   await step()
   await step()
   await engine.restore()
-  expect([await pay('2', '50'), received]).toEqual([[expect.stringContaining('before the restore')], []])
+  expect([await pay('2', '50'), received]).toEqual([[expect.stringContaining('with other values')], []])
   // Nodes do not sign a message twice, and the original was lost before its write was final.
   orders--
   expect(await order()).toBe(onNodes)

@@ -1,9 +1,10 @@
 import { keccak256 } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { digestOfReport, withBigints } from '../../../protocol/attest/families'
 import { retryKey } from '../../../protocol/attest/retry'
 import { pinOf } from '../../../protocol/deploy/approvers/key-changes'
+import * as comparison from '../../runs/results/compare-call'
 import { NO_DRAW } from '../../runs/state'
 import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { messageGraph } from '../../testing/webhook.fixture'
@@ -108,15 +109,22 @@ test('the old report may be from before a transfer that keeps other terms', asyn
   expect(await verify(withRun(moved, { act: signAct({ ...act, instance: NEW_INSTANCE }) }), deps)).toBe(ACCEPTED)
 })
 
-test('a member observes a retry only once a final block shows that the old report expired undelivered', async () => {
-  const observeWith = (change) => {
+test('a member observes a retry only once a final block shows that the old report expired undelivered, or the owner declares it unpaid', async () => {
+  const observeWith = (change, task = retry) => {
     const deps = nodeDeps()
     Object.assign(deps.chain, change)
-    return verdictOf(observeAsMember(retry, deps))
+    return verdictOf(observeAsMember(task, deps))
   }
   expect(await observeWith({ final: async () => ({ timeMs: EXPIRY_MS + 1 }) })).toBe(ACCEPTED)
   expect(await observeWith({ final: async () => ({ timeMs: EXPIRY_MS }) })).toMatch(/^retry_too_early/)
-  expect(await observeWith({ call: async () => '0x01' })).toBe('The old report was delivered.')
+
+  const used = { call: async () => '0x01', head: async () => ({ number: 1n, timeMs: NOW_MS }), logs: async () => [] }
+  const declared = withRun(retry, { act: signAct({ ...act, unpaid: true }) })
+  expect(await observeWith(used)).toMatch(/^retry_refused/)
+  expect(await observeWith(used, declared)).toBe(ACCEPTED)
+  expect(await observeWith(used, withRun(retry, { act: { ...signAct(act), act: declared.run.act.act } }))).toMatch(/signature/)
+  vi.spyOn(comparison, 'compareEvmCall').mockResolvedValue({ verdict: 'same' })
+  expect(await observeWith(used, declared)).toBe('The old report was delivered.')
 })
 
 test('a member refuses a retry of a report on a chain that it cannot read', async () => {

@@ -1,7 +1,7 @@
 import type { MemberTask } from '../../../interfaces'
 import { explainInvalidRetry, explainUntrustedSigners, signersOfReport } from '../../../protocol/attest/check-retry'
 import { retryInputSchema } from '../../../protocol/attest/retry'
-import type { DeploymentTerms, RetryAct } from '../../../protocol/deploy/act'
+import { type DeploymentTerms, declaresUnpaid, type RetryAct } from '../../../protocol/deploy/act'
 import { quorumOfTerms } from '../../../protocol/deploy/terms'
 import { isLost } from '../../runs/lost-call'
 import { targetReaderOf } from '../../runs/target-reader'
@@ -30,10 +30,10 @@ export async function verifyRetry(
   if (distrust) throw refuse(distrust)
 }
 
-/** Verifies on chain that a retry’s old report was not delivered, and never can be. @throws {Fault} `task_refused`, `retry_too_early`. */
+/** Verifies on chain that a retry’s old report was not delivered, and never can be. @throws {Fault} `task_refused`, `retry_too_early`, `retry_refused`. */
 export async function checkRetriedCall({ run }: MemberTask, deps: MemberDeps): Promise<void> {
   const input = retryInputSchema.parse(run.input)
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw missingChainRefusal(input.chain)
-  if (!(await isLost(reader, input))) throw refuse('The old report was delivered.')
+  if (!(await isLost(reader, input, { unpaid: declaresUnpaid(run.act?.act) }))) throw refuse('The old report was delivered.')
 }

@@ -3,7 +3,9 @@ import type { RecoveredCall } from '../../../adapters/prisma/store'
 import type { NewOpenItem, NewRun } from '../../../interfaces'
 import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
+import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
 import { skippedRun } from '../../runs/new-run'
+import { UNPAID_REMEDY } from '../../runs/open-items'
 
 const MAX_SHOWN_WORDS = 6
 const RUN_END = {
@@ -18,13 +20,14 @@ const STATELESS_WARNING = 'This workflow keeps no state, so a later run or a rep
 /** Builds the open item of a recovered call, and the run that holds it. The run keeps its id, so a copy of its message starts no other. */
 export function describeRecoveredCall(
   recovered: RecoveredCall,
-  { version, atMs, problem }: { version: number; atMs: number; problem: string | undefined },
+  { version, atMs, problem, failure }: { version: number; atMs: number; problem: string | undefined; failure?: FailedDelivery | undefined },
 ): { run: NewRun; item: NewOpenItem } {
   const { chain, payload, report, run, kind } = recovered.call
   const { deployment, slot, receiver, validUntil } = report
   const obstacle = explainNoRetry(recovered)
-  const remedy = kind === 'stateless' && !isRetry(run) ? `${RETRY_REMEDY} ${STATELESS_WARNING}` : RETRY_REMEDY
-  const result = problem ? `Its delivery cannot be checked: ${problem}` : 'It has not been delivered.'
+  const retry = failure ? `${failure.remedy} ${UNPAID_REMEDY}` : RETRY_REMEDY
+  const remedy = kind === 'stateless' && !isRetry(run) ? `${retry} ${STATELESS_WARNING}` : retry
+  const result = problem ? `Its delivery cannot be checked: ${problem}` : (failure?.message ?? 'It has not been delivered.')
   return {
     run: skippedRun({ ...run, deployment, version, atMs }, RUN_END),
     item: {

@@ -2,17 +2,21 @@
 // is final. Until then, it has an open item whenever the latest block does not show it.
 
 import { Fault } from '../../../../bricks/kit'
+import { familyOf } from '../../../../bricks/kit/chains/chain-id'
 import type { RecoveredCall } from '../../../adapters/prisma/store'
 import { signersOfReport } from '../../../protocol/attest/check-retry'
 import { deliveryOfCall, type KeptCall } from '../../../protocol/attest/kept-call'
 import { operatorCards } from '../../../protocol/committee/committee'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { type FailedDelivery, foldFailedDeliveries } from '../../../protocol/record/failed-deliveries'
+import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { mapConcurrent } from '../../async/map-concurrent'
 import type { RuntimeDeps } from '../../deps'
 import { destinationOf } from '../../destinations'
 import { loadVersion } from '../../runs/load'
+import { failureOfComparison } from '../../runs/results/confirm-delivery'
 import { findPaidByOthers } from '../../runs/safe/review-batches'
-import { targetReaderOf } from '../../runs/target-reader'
+import { type TargetReader, targetReaderOf } from '../../runs/target-reader'
 import { unknownChainFault } from '../../runs/targets'
 import { askOperators } from '../ask-operators'
 import { describeRecoveredCall } from './call-item'
@@ -47,17 +51,34 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
   if (own?.endedMs === null) return { isDone: false }
   if (own?.status === 'settled' || (own?.clearedMs && own.status !== 'skipped')) return { isDone: true }
 
-  const { isDelivered, isFinal, problem } = await readDelivery(deps, recovered.call)
+  const { isDelivered, isFinal, problem, failure } = await readDelivery(deps, recovered.call, q)
   if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
-  const { run, item } = describeRecoveredCall(recovered, { version: deployment.version, atMs: clock.nowMs(), problem })
+  const { run, item } = describeRecoveredCall(recovered, { version: deployment.version, atMs: clock.nowMs(), problem, failure })
   await store.openRecoveredItem(run, item)
+  if (
+    failure &&
+    !foldFailedDeliveries(await store.events(report.run, 0)).some(({ slot, code }) => slot === report.slot && code === failure.code)
+  )
+    await store.advance({
+      run: report.run,
+      from: [own?.status ?? 'skipped'],
+      atMs: clock.nowMs(),
+      events: [{ type: 'settlement.failed', data: failure }],
+    })
   if (!isFinal || !item.canRetry || (await store.itemState(report.run, report.slot))?.closedAs !== null) return { isDone: isFinal }
   let call = withValidSignatures(deps, recovered.call)
   if (call.signatures.length < q) call = await countersign(deps, call, deployment.version)
   return { call, isDone: call.signatures.length >= q }
 }
 
-async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDelivered: boolean; isFinal: boolean; problem?: string }> {
+interface DeliveryReading {
+  isDelivered: boolean
+  isFinal: boolean
+  problem?: string
+  failure?: FailedDelivery | undefined
+}
+
+async function readDelivery(deps: RuntimeDeps, call: KeptCall, quorum: number): Promise<DeliveryReading> {
   const { chain, report } = call
   const delivery = deliveryOfCall(call)
   try {
@@ -65,10 +86,14 @@ async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDeli
     if (!reader) throw unknownChainFault(chain)
     const paid = await findPaidByOthers(deps, { chain, receiver: report.receiver, payload: call.payload })
     if (paid) return { isDelivered: true, isFinal: paid === 'not_due' }
-    if (deps.clock.nowMs() <= delivery.validUntilMs) return { isDelivered: await reader.isDelivered(report, delivery), isFinal: false }
-    const wasDelivered = await reader.wasDelivered(report, delivery)
-    if (wasDelivered !== undefined) return { isDelivered: wasDelivered, isFinal: true }
-    if (await reader.isDelivered(report, delivery)) return { isDelivered: true, isFinal: false }
+    const isExpired = deps.clock.nowMs() > delivery.validUntilMs
+    const wasDelivered = isExpired ? await reader.wasDelivered(report, delivery) : undefined
+    const isFinal = wasDelivered !== undefined
+    if (wasDelivered ?? (await reader.isDelivered(report, delivery))) {
+      const failure = await compareRecoveredCall(reader, withValidSignatures(deps, call), quorum)
+      return { isDelivered: !failure, isFinal, failure }
+    }
+    if (isFinal || !isExpired) return { isDelivered: false, isFinal }
     // A chain that mines on demand must be made to show the expiry.
     await destinationOf(chain).confirmExpiry(deps, report.run, delivery)
     return { isDelivered: false, isFinal: false }
@@ -76,6 +101,17 @@ async function readDelivery(deps: RuntimeDeps, call: KeptCall): Promise<{ isDeli
     if (!(error instanceof Fault)) throw error
     return { isDelivered: false, isFinal: false, problem: error.message }
   }
+}
+
+/**
+ * A node signs one payload for a run, so a quorum’s signatures identify a delivery whose transaction cannot be read. Otherwise pruned history
+ * would open an item for every recovered call. On a Substrate chain, one item of the recall stands for all such calls.
+ */
+async function compareRecoveredCall(reader: TargetReader, call: KeptCall, quorum: number): Promise<FailedDelivery | undefined> {
+  if (isKeyed(batchOf({ receiver: call.report.receiver, payload: call.payload }))) return undefined
+  const comparison = await reader.compareCall(call)
+  const isAccountedFor = call.signatures.length >= quorum || familyOf(call.chain) === 'substrate'
+  return comparison.verdict === 'unknown' && isAccountedFor ? undefined : failureOfComparison(call, comparison)
 }
 
 /** Returns a call with one valid signature for each of its operators that has given one. */

@@ -34,7 +34,7 @@ function depsOf(marks, oldest = 0) {
     const mark = marks.findLast(({ observedAtMs }) => observedAtMs <= number * BLOCK_MS)
     return mark ? concatHex([bytesToHex(compact.enc(40)), encodeMark(mark), `0x${'00'.repeat(17)}`]) : null
   }
-  const chain = { block, storage, final: () => block(FINAL), runtimeAt: async () => ({ metadata: assetHub }) }
+  const chain = { block, blockHash: async () => null, storage, final: () => block(FINAL), runtimeAt: async () => ({ metadata: assetHub }) }
   return { chain, chains: new Map(), substrateChains: new Map([[id, chain]]), gaps: [{ fromMs: 500 * BLOCK_MS, toMs: 900 * BLOCK_MS }] }
 }
 

@@ -20,6 +20,8 @@ interface MarkedBlock {
 interface Bounds {
   isBefore(mark: Mark, timeMs: number): boolean
   isAfter(mark: Mark, timeMs: number): boolean
+  /** Receives each block that the search reads, if it has a mark. */
+  onMark?(mark: Mark, number: number): void
 }
 
 const finalStates = createLruCachePerDeps<MarkedBlock>(10 * MAX_BLOCKS)
@@ -38,6 +40,7 @@ export async function listPastMarks(chain: SubstrateChain, { anchor, receiver }:
     const state = finalStates(chain).get(key) ?? (await chain.block(number).then(read).catch(nullIfPruned))
     if (state) finalStates(chain).set(key, state)
     if (state?.mark) marks.set(state.mark.run, state.mark)
+    if (state?.mark) bounds.onMark?.(state.mark, number)
     return { number, state }
   }
   type Probe = Awaited<ReturnType<typeof probe>>
@@ -70,7 +73,8 @@ function alignedBetween(low: number, high: number): number {
   }
 }
 
-function nullIfPruned(error: unknown): null {
+/** For `catch`: returns null if no node keeps a block’s state, and rethrows any other error. */
+export function nullIfPruned(error: unknown): null {
   const { code, retry } = Fault.from(error)
   if (code === 'block_pruned' && !retry) return null
   throw error
@@ -81,4 +85,16 @@ export async function wasMarked(chain: SubstrateChain, account: Account, own: Ma
   const bounds: Bounds = { isBefore: (mark) => mark.run === own.run || isAfterMark(own, mark), isAfter: (mark) => !isAfterMark(own, mark) }
   const { marks, isComplete } = await listPastMarks(chain, account, bounds)
   return marks.some(({ run }) => run === own.run) || (isComplete ? false : null)
+}
+
+/** Finds a run’s mark whatever its time, and the first final block that is known to have it. That block set it, unless its parent is pruned. */
+export async function findMarkOfRun(chain: SubstrateChain, account: Account, run: Mark['run']) {
+  const found: { mark: Mark; number: number }[] = []
+  const isOrdered = (later?: Mark, earlier?: Mark) => later !== undefined && earlier !== undefined && isAfterMark(later, earlier)
+  await listPastMarks(chain, account, {
+    onMark: (mark, number) => mark.run === run && found.push({ mark, number }),
+    isBefore: (mark) => isOrdered(found[0]?.mark, mark),
+    isAfter: (mark) => mark.run === run || isOrdered(mark, found[0]?.mark),
+  })
+  return found.sort((a, b) => a.number - b.number)[0]
 }

@@ -1,8 +1,10 @@
 // The anchor’s status and events name a run and a slot, but no payload. Only the calldata of the delivering transaction shows what was called.
 
 import { decodeFunctionData, getAbiItem, type Hex, keccak256, toFunctionSelector } from 'viem'
+import { Fault } from '../../../../bricks/kit'
 import { anchorAbi } from '../../../contracts/abi.gen'
 import type { Chain } from '../../../interfaces'
+import { isPrunedHistoryError } from '../../../protocol/chain-watch/pruned-history'
 import type { DeliveryEvent } from '../../../protocol/settle/delivery-event'
 
 const abi = [getAbiItem({ abi: anchorAbi, name: 'settle' }), getAbiItem({ abi: anchorAbi, name: 'redeliver' })] as const
@@ -11,23 +13,29 @@ const SELECTORS = new RegExp(abi.map((item) => toFunctionSelector(item).slice(2)
 const MAX_EMBEDDED_CALLS = 256
 
 type Delivery = Omit<DeliveryEvent, 'delivered'>
+type LoggedDelivery = Delivery & { anchor: Hex; hash: Hex }
 
 /**
  * Reads the payload that the transaction `hash` has delivered. Returns null if the node lacks the transaction, or its calldata does not show it.
  * @throws {Fault} `chain_unreachable`.
  */
-export async function readDeliveredCall(
-  chain: Pick<Chain, 'transaction'>,
-  event: Delivery & { anchor: Hex; hash: Hex },
-): Promise<Hex | null> {
-  const transaction = await chain.transaction(event.hash)
+export const readDeliveredCall = async (chain: Pick<Chain, 'transaction'>, event: LoggedDelivery): Promise<Hex | null> =>
+  (await readDeliveryCalldata(chain, event))?.payload ?? null
+
+/** Like `readDeliveredCall`, and also says whether the transaction called the anchor itself. Only then does its calldata prove the payload. */
+export async function readDeliveryCalldata(chain: Pick<Chain, 'transaction'>, event: LoggedDelivery) {
+  const transaction = await chain.transaction(event.hash).catch((error: unknown) => {
+    if (isPrunedHistoryError(Fault.from(error))) return null
+    throw error
+  })
   if (!transaction) return null
   const data = transaction.data.toLowerCase()
+  const isDirect = transaction.to?.toLowerCase() === event.anchor
   // A batching contract carries the anchor’s calldata inside its own. If it has two payloads for one slot, either may have been delivered.
-  const starts = transaction.to?.toLowerCase() === event.anchor ? [2] : [...data.matchAll(SELECTORS)].map(({ index }) => index)
+  const starts = isDirect ? [2] : [...data.matchAll(SELECTORS)].map(({ index }) => index)
   if (starts.length > MAX_EMBEDDED_CALLS) return null
   const [payload = null, ...others] = new Set(starts.flatMap((start) => payloadOf(`0x${data.slice(start)}`, event) ?? []))
-  return others.length === 0 ? payload : null
+  return payload && others.length === 0 ? { payload, isDirect } : null
 }
 
 function payloadOf(data: Hex, expected: Delivery): Hex | undefined {

@@ -3,7 +3,7 @@ import type { SlotReport } from '../../../protocol/attest/attestation'
 import { writesOf } from '../../../protocol/attest/group-writes'
 import type { BatchReview } from '../../../protocol/record/batch-review'
 import type { RunEventData } from '../../../protocol/record/events'
-import { type FailedDelivery, foldFailedDeliveries } from '../../../protocol/record/failed-deliveries'
+import { type FailedDelivery, foldFailedDeliveries, isSlotTaken } from '../../../protocol/record/failed-deliveries'
 import { foldBatchReviews, foldSkippedReports } from '../../../protocol/record/fold-settlements'
 import type { UnwrittenFeed } from '../../../protocol/record/unwritten-feed'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
@@ -27,6 +27,10 @@ export const failureOf = (slot: SlotResult): FailedDelivery | undefined => ('fai
 
 /** Whether a report needs nothing more. */
 export const isComplete = ({ state }: Pick<SlotResult, 'state'>): boolean => state === 'delivered' || state === 'not_due'
+
+/** Whether the chain has accepted a delivery in a report’s slot, so that the workflow’s state counts the write as made. */
+export const isSlotUsed = (slot: SlotResult): boolean =>
+  slot.state === 'delivered' || (slot.state === 'failed' && isSlotTaken(slot.failure))
 
 /** The shortest time between two checks of a report. Public RPC nodes are rate limited. */
 export function pollIntervalMs(deps: RuntimeDeps, { report: { chain } }: SlotResult): number {
