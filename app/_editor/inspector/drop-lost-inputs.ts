@@ -7,7 +7,7 @@ import { removeWires } from '../edit/nodes'
 export function dropLostInputs(before: Graph, after: Graph, brick: Brick, node: string): Graph {
   const [was, now] = [before, after].map(({ nodes }) => {
     const { data } = brick.config.safeParse(nodes.find(({ id }) => id === node)?.config)
-    return data && Object.keys(inputPorts(brick, data))
+    return data ? Object.keys(inputPorts(brick, data)) : undefined
   })
   const lost = was?.filter((port) => now && !now.includes(port)) ?? []
   return lost.reduce((graph, port) => setInputValue(removeWires(graph, [{ node, port }]).graph, node, port, undefined).graph, after)

@@ -28,6 +28,8 @@ export const proposalRoutes = {
     reply: proposedSchema,
     status: 201,
     problems: [
+      'safe_setting_wrong',
+      'chain_unreachable',
       'proposal_unnecessary',
       'too_many_proposals',
       'proposal_ended',
