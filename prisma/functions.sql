@@ -1192,14 +1192,15 @@ BEGIN
   RETURN true;
 END $function$;
 
--- Defined in 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states
+-- Defined in 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states, 20270102100524_pay_lists
 CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint, scope text DEFAULT NULL::text)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 BEGIN
   DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"))
-    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE;
+    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE
+    AND "slot" NOT BETWEEN 600000 AND 799999;
   INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
       "reason", "remedy", "opened_ms", "sent_ms")
     SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",

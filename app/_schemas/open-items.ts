@@ -4,7 +4,7 @@ import { nextPage, pageQuery } from './pages'
 
 const slot = z.int().min(-1).max(1_000_000).meta({
   description:
-    'The slot of the undelivered report, -1 for the run’s trigger, or 900000 and above for a message or upload that was given up.',
+    'The slot of the undelivered report, -1 for the run’s trigger, 600000 and above for a row of a pay list, or 900000 and above for a message or upload that was given up.',
 })
 const total = z.int32().min(0)
 

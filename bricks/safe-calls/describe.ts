@@ -24,6 +24,12 @@ export function describeCalls(config: SafeCallsConfig, data: string): DescribedC
   }
 }
 
+/** Describes the calls of one row in a line. */
+export const describeRow = (listed: readonly ListedCall[], calls: readonly SafeCall[]): string =>
+  listed
+    .flatMap((settings) => calls.filter(({ rule }) => Number(rule) === settings.index).map((call) => describeCall(settings, call)))
+    .join('; ')
+
 function describeCall({ abi, args, spends, settings }: ListedCall, { to, value, data }: SafeCall): string {
   const coins = `${inUnits(value, COIN_DECIMALS)} ${value === 10n ** 18n ? 'coin' : 'coins'}`
   if (!abi) return `Send ${coins} to ${to}`

@@ -6,9 +6,10 @@ import { accountOf } from './account'
 import { type SafeCallsV2Config, safeCallsV2Config } from './config'
 import { checkConfirmation, columnSettings, confirmationCodes, payListOf } from './confirmed-list'
 import { shared, singleReport } from './definition'
+import { describeRow } from './describe'
 import { maxItemsOf, reportGas } from './gas'
 import { encodeItems } from './items'
-import { LIST_PORT } from './listed-calls'
+import { LIST_PORT, readCalls } from './listed-calls'
 import { paydayInput } from './payday'
 import { type RowContext, readRows } from './rows'
 import v1 from './v1'
@@ -51,8 +52,9 @@ function payList(context: SettleContext<SafeCallsV2Config>): SettleCall {
     rows: readRows(context),
     rowsPerReport: maxItemsOf(config),
     isCaseSensitive: config.caseSensitiveIds,
+    describe: ({ calls }) => describeRow(readCalls(config), calls),
     encode: (items) => ({ data: encodeSafePayload({ safe, job, run, rules, items }), deliveryGas: reportGas(config, items.length) }),
   }
   const first = list.rows.filter(({ refusal }) => !refusal).slice(0, list.rowsPerReport)
-  return { ...list.encode(first), list, ...(first.length === 0 && { nothingDue: 'The list has nothing to pay.' }) }
+  return { ...list.encode(first), list, ...(list.rows.length === 0 && { nothingDue: 'The list has nothing to pay.' }) }
 }

@@ -105,6 +105,8 @@ export interface AccountList {
   rows: AccountRow[]
   rowsPerReport: number
   isCaseSensitive: boolean
+  /** Describes a row’s calls, with amounts in whole units. */
+  describe(row: AccountRow): string
   /** Encodes the report that pays these rows. */
   encode(rows: readonly AccountRow[]): { data: Hex; deliveryGas: number }
 }

@@ -22,6 +22,7 @@ import { observationSchema, settledReadSchema } from '../../protocol/observe/obs
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
 import { sealCiphertextsSchema } from '../../protocol/sealing/ciphertexts'
+import { dueRowsSchema } from '../../protocol/settle/safe-batch/due-rows'
 
 const address = hexSchema(20)
 const hash = hexSchema(32)
@@ -119,6 +120,7 @@ const agreement: z.ZodType<Agreement> = z.object({
   run: hash,
   set: members(observationSchema),
   setHash: hash,
+  dueRows: dueRowsSchema.exactOptional(),
   nowMs: z.int(),
   values: z.record(z.string(), z.record(z.string(), jsonValue)),
   settled: z.record(z.string(), settledReadSchema),

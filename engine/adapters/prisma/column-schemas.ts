@@ -4,6 +4,7 @@ import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
 import { signedReleasesSchema } from '../../protocol/deploy/act'
 import { deploymentAccountSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
+import { dueRowsSchema, otherRowsSchema } from '../../protocol/settle/safe-batch/due-rows'
 
 /** The schema of a 0x-hex string in a column. */
 export const hex = z.templateLiteral(['0x', z.string()])
@@ -75,6 +76,8 @@ export const agreementRest = z.object({
     .array(z.object({ node: z.string(), got: z.int(), blocks: z.array(z.string()), message: z.string(), remedy: z.string() }))
     .exactOptional(),
   idle: z.array(z.object({ node: z.string(), got: z.int(), blocks: z.array(z.string()), message: z.string() })).exactOptional(),
+  dueRows: dueRowsSchema.exactOptional(),
+  otherRows: otherRowsSchema.exactOptional(),
   judgements: z.record(z.string(), z.array(judgement)),
   left: z.array(z.object({ worker: z.string(), reason: z.string(), isExcused: z.boolean().exactOptional() })),
 })

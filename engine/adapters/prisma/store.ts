@@ -24,6 +24,7 @@ import { createHostLimitStore, type HostLimitStore } from './stores/host-limit-s
 import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
+import { createPayListStore, type PayListStore } from './stores/pay-list-store'
 import { createProposalStore, type ProposalStore } from './stores/proposal-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
 import { createQueueStore, type QueueStore } from './stores/queue-store'
@@ -91,6 +92,7 @@ export interface Store
     RetentionStore,
     AlertStore,
     OpenItemStore,
+    PayListStore,
     ProposalStore,
     ApproverKeyStore,
     PublicationStore,
@@ -173,6 +175,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createRetentionStore(db),
     ...createAlertStore(db),
     ...createOpenItemStore(db),
+    ...createPayListStore(db),
     ...createProposalStore(db),
     ...createApproverKeyStore(db),
     ...createPublicationStore(db),

@@ -35,7 +35,7 @@ export interface RecordedRun {
   state: { version: number; values: Record<string, Value> }
   observations: readonly RecordedObservation[]
   /** Null if the run ended without an agreement. */
-  agreement: Pick<Agreement, 'set' | 'setHash' | 'values'> | null
+  agreement: Pick<Agreement, 'set' | 'setHash' | 'values' | 'dueRows'> | null
   attestations: readonly Pick<Attestation, 'worker' | 'digest'>[]
   /** The reports that their receivers accepted. `deliveryGas` was the receiver’s limit, and `gasUsed` is that of the whole transaction. */
   deliveries: readonly { chain: string; receiver: Hex; payload: Hex; deliveryGas: number; gasUsed: number }[]

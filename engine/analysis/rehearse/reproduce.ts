@@ -78,12 +78,16 @@ export async function reproduce(run: RecordedRun, catalogue: Catalogue): Promise
   const { agreement } = result
   const { deployment, targets, state, termsNonce, notAfterMs, terms } = run
   const input = { bundle, catalogue, deployment, run: run.id, targets, agreement, trigger: run.input, state, termsNonce, notAfterMs }
-  const tail = await evaluateSigned(
-    { ...input, releases: run.releases, validityMs: terms.validityMs },
-    () => run.attestations,
-    quorumOfTerms(terms).q,
-  )
-  const digests = new Set([tail.outcomeDigest, ...tail.reports.map(({ digest }) => digest)])
+  const evaluate = (dueRows?: typeof recorded.dueRows) =>
+    evaluateSigned(
+      { ...input, agreement: { ...agreement, ...(dueRows && { dueRows }) }, releases: run.releases, validityMs: terms.validityMs },
+      () => run.attestations,
+      quorumOfTerms(terms).q,
+    )
+  const signed = await evaluate(recorded.dueRows)
+  // The rows that another version would have found due are unknown, so versions are compared by their whole lists.
+  const tail = recorded.dueRows ? await evaluate() : signed
+  const digests = new Set([signed.outcomeDigest, ...signed.reports.map(({ digest }) => digest)])
   const isSigned = run.attestations.length > 0 ? run.attestations.every(({ digest }) => digests.has(digest)) : !KIND_OF_END[run.end]
   if (!isSigned) throw notReproduced('its workers signed another result.')
   return { bundle, members, heads, agreement, tail, reason: tail.reason }

@@ -1,5 +1,6 @@
 import type { Judgement, PortValues } from '../../../bricks/kit'
 import type { Observation, SettledRead } from '../observe/observation'
+import type { DueRows, OtherRows } from '../settle/safe-batch/due-rows'
 
 /** An optional value that has no quorum, and why. No signature covers the texts. */
 export interface Absence {
@@ -33,6 +34,10 @@ export interface Agreement {
   absent?: Absence[]
   /** Set if values are idle. Their bricks have no outputs, and no outliers. */
   idle?: IdleValue[]
+  /** Set if the run has pay lists. The coordinator chooses the rows, and a member signs only one choice for a run. */
+  dueRows?: DueRows
+  /** What the coordinator found of those lists’ other rows. No signature covers it. */
+  otherRows?: OtherRows
   settled: Record<string, SettledRead>
   /** Agree brick → its verdict on each member. */
   judgements: Record<string, Judgement[]>

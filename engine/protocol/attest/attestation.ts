@@ -15,7 +15,7 @@ export interface Attestation {
 
 /** A report together with what it delivers and where. */
 export interface SlotReport {
-  /** settleIndex · 256 + target index. */
+  /** settleIndex · 256 + target index, or + the report’s position among those of a pay list. */
   slot: number
   node: string
   targetIndex: number

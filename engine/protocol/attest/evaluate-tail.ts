@@ -1,5 +1,6 @@
 import { keccak256 } from 'viem'
 import { Fault, inAgreedOrder, type PortValues, type Value } from '../../../bricks/kit'
+import type { AccountList } from '../../../bricks/kit/definition/account'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
@@ -12,6 +13,7 @@ import { offChainSteps } from '../evaluate/off-chain-steps'
 import { stepsById } from '../evaluate/per-plan'
 import type { Staging } from '../evaluate/staging'
 import { type Hex, hashOf, stateHash } from '../observe/witness'
+import { splitList } from '../settle/safe-batch/due-rows'
 import { effectRowsOf } from './after-write'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
@@ -35,7 +37,7 @@ export interface TailInput {
   validityMs: number
   /** Settle step → its targets, in the owner’s order. */
   targets: Readonly<Record<string, readonly ResolvedTarget[]>>
-  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'absent' | 'idle' | 'settled'>
+  agreement: Pick<Agreement, 'setHash' | 'nowMs' | 'values' | 'absent' | 'idle' | 'settled' | 'dueRows'>
   /** The trigger’s input. */
   trigger: Value
   state: { version: number; values: Record<string, Value> }
@@ -58,6 +60,8 @@ export interface TailResult extends Outcome {
   traces: Record<string, StepTrace>
   /** Set if a call reports a failure to its receiver, as an error answer does. */
   reportsFailure?: true
+  /** Step → its list, for the steps that pay one row by row. */
+  lists?: ReadonlyMap<string, AccountList>
 }
 
 /** Evaluates the deterministic part of a plan over one agreed set and makes the report of each slot. */
@@ -86,6 +90,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   const stopped = stopReasonOf(steps, traces, catalogue)
   if (stopped !== undefined) return { ...buildOutcome(input, withoutWrites(steps, traces, stopped), remembered, [], stopped), traces }
   const calls: DueCall[] = []
+  const lists = new Map<string, AccountList>()
   let reported: Fault | undefined
   for (const point of bundle.content.settlements) {
     const step = stepsById(steps, catalogue).get(point.node)
@@ -95,6 +100,8 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
       const due = callsOf(step, trace, point, input)
       calls.push(...due.calls)
       reported ??= due.failure
+      if (due.list) lists.set(point.node, due.list)
+      if (due.warning) traces[point.node] = { ...trace, reason: due.warning }
       if (due.nothingDue) traces[point.node] = { ...trace, state: 'skipped', reason: due.nothingDue, isNothingDue: true }
     } catch (error) {
       traces[point.node] = { ...trace, state: 'fault', fault: Fault.from(error).toJSON() }
@@ -104,7 +111,12 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   const made = [...calls.map(({ node }) => node), ...dueEffects(bundle, traces)]
   const nextState = withWrites(remembered, writeTrackersOf(steps, catalogue), made, reportTimeOf(input))
   const outcome = buildOutcome(input, traces, nextState, reports)
-  return { ...outcome, ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }), traces }
+  return {
+    ...outcome,
+    ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }),
+    ...(lists.size > 0 && { lists }),
+    traces,
+  }
 }
 
 /** Makes the one report of a run that signs an expired call again. */
@@ -127,23 +139,38 @@ function withoutWrites(steps: readonly BundleStep[], traces: Record<string, Step
 /** The largest gas limit that fits a report’s 32-bit field. */
 const MAX_GAS = 2 ** 32 - 1
 
+interface StepCalls {
+  calls: DueCall[]
+  failure?: Fault | undefined
+  nothingDue?: string
+  list?: AccountList | undefined
+  warning?: string | undefined
+}
+
 function callsOf(
   step: BundleStep,
   trace: StepTrace,
   { slot, feed }: Bundle['content']['settlements'][number],
   input: TailInput,
-): { calls: DueCall[]; failure?: Fault | undefined; nothingDue?: string } {
+): StepCalls {
   const { bundle, catalogue, deployment, run, agreement } = input
   const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: feed ? reportTimeOf(input) : agreement.nowMs })
   if (!call) return { calls: [] }
-  const { data, deliveryGas, refused, failure, nothingDue } = call
-  if (nothingDue) return { calls: [], nothingDue }
+  const { refused, failure, nothingDue, list } = call
+  if (nothingDue) return { calls: [], nothingDue, list }
   if (refused && !input.allowLossyCalls) throw refused
-  const calls = (ownEntryOf(input.targets, step.id) ?? []).map((target, targetIndex) => ({
-    ...{ node: step.id, slot: slot * 256 + targetIndex, targetIndex, target, payload: data },
-    deliveryGas: deliveryGas * (target.deliveryMultiplier ?? 1),
-  }))
-  return { calls, failure }
+  const due = agreement.dueRows && (ownEntryOf(agreement.dueRows, step.id) ?? [])
+  const { parts, warning } = list ? splitList(list, due) : { parts: [call], warning: undefined }
+  if (parts.length === 0) return { calls: [], nothingDue: 'This run pays no item of the list.', list }
+  // A list’s only target is its Safe, so its parts take the slots of further targets.
+  const targets = (ownEntryOf(input.targets, step.id) ?? []).slice(0, list && 1)
+  const calls = targets.flatMap((target, targetIndex) =>
+    parts.map(({ data, deliveryGas }, part) => ({
+      ...{ node: step.id, slot: slot * 256 + targetIndex + part, targetIndex, target, payload: data },
+      deliveryGas: deliveryGas * (target.deliveryMultiplier ?? 1),
+    })),
+  )
+  return { calls, failure, list, warning }
 }
 
 const reportTimeOf = ({ agreement: { nowMs }, notAfterMs = nowMs }: TailInput): number => Math.min(nowMs, notAfterMs)

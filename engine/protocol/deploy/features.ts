@@ -12,6 +12,7 @@ interface RunFacts {
   isLatePayday?: boolean
   declaresUnpaid?: boolean
   hasValues?: boolean
+  hasPayList?: boolean
   releases?: readonly unknown[]
   targets: Record<string, readonly { gasPerFeed?: number | undefined }[]>
 }
@@ -101,6 +102,7 @@ export const FEATURES: readonly Feature[] = [
   RELEASES,
   CARRIED_STATE,
   UNPAID_CALLS,
+  { name: 'pay-lists', title: 'lists that are paid row by row', inRun: ({ hasPayList = false }) => hasPayList },
   { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },
 ]
 

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { writeOfSlot } from '../settle/safe-batch/due-rows'
 
 /** A report that a run has signed and that is not on its chain. One that was lost, and then written by a later run, is not missing. */
 export interface MissingWrite {
@@ -41,11 +42,12 @@ export interface OwedWrite extends MissingWrite {
 
 /** Returns the missing writes that no later run has made good. A call whose run has ended is left to the open items. */
 export function owedWritesOf(missing: readonly MissingWrite[], all: readonly WriteTarget[]): OwedWrite[] {
+  const calls = all.filter(({ feed }) => feed === null)
   const owed = [...new Set(missing.map(({ slot }) => slot))].flatMap((slot) => {
-    const target = all.find((one) => one.slot === slot)
+    const target = all.find((one) => one.slot === slot) ?? writeOfSlot(calls, slot)
     if (!target) return []
     const targets = target.isGrouped ? all.filter(({ isGrouped, chain }) => isGrouped && chain === target.chain) : [target]
-    const writes = missing.filter((write) => write.slot === slot).map((write) => ({ ...write, target, targets }))
+    const writes = missing.filter((write) => write.slot === slot).map((write) => ({ ...write, slot: target.slot, target, targets }))
     if (target.feed === null) return writes.filter(({ hasEnded }) => !hasEnded)
     // A group’s later report may contain other feeds than the missing one.
     const isRepeated = targets.length === 1 || targets.every(({ isUnconditional }) => isUnconditional)

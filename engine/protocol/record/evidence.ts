@@ -32,6 +32,7 @@ import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
+import { dueRowsSchema } from '../settle/safe-batch/due-rows'
 import { unsignedPartSchema } from './evidence-unsigned'
 import { runEndSchema } from './statuses'
 
@@ -268,7 +269,11 @@ const featuredShape = {
     signedAct: signedActSchema.extend({ act: deploymentActSchema }),
     keyChanges: keyChangesSchema.exactOptional(),
   }),
-  run: protectedShape.run.extend({ act: signedActSchema.nullable(), releases: signedReleasesSchema.exactOptional() }),
+  run: protectedShape.run.extend({
+    act: signedActSchema.nullable(),
+    releases: signedReleasesSchema.exactOptional(),
+    dueRows: dueRowsSchema.exactOptional(),
+  }),
   features: z.array(z.enum(FEATURES.map(({ name }) => name))).min(1),
   unsigned: unsignedPartSchema.exactOptional(),
 }

@@ -14,6 +14,7 @@ import type { RuntimeDeps } from '../deps'
 import { TIME_SLACK_MS } from '../member/time-limit'
 import { endRun, joinSentences } from '../runs/finish'
 import type { PreparedRun, SharedTask } from '../runs/load'
+import { planLists } from '../runs/safe/plan-lists'
 import { agreementRefusedEvent, whyRefused } from './agreement-events'
 import { isWrittenSince, skipHandledRun } from './already-handled'
 import { askMembers, countPendingMembers, type MemberRefusal, type MemberResponse } from './ask-members'
@@ -90,7 +91,9 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
     const remarks = [await explainMissingValues(agreement), gapMs > 0 ? interruptionNote(gapMs) : '']
     const traces = agreement.absent ? (await listRecords()).map(({ trace }) => trace) : []
     const explained = explainAbsences(agreement, steps, traces, committee)
-    return progress.agreed(withExcusedMembers(explained, waitingMembers(responses.transientErrors)), joinSentences(remarks))
+    const planned = await planLists(deps, loaded, withExcusedMembers(explained, waitingMembers(responses.transientErrors)))
+    if ('waitReason' in planned) return progress.postpone(planned.waitReason)
+    return progress.agreed(planned.agreement, joinSentences([...remarks, ...planned.remarks]))
   }
 
   /** Names the failure for which members agreed that there is no value. The tail cannot know it. */

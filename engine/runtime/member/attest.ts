@@ -79,7 +79,9 @@ export async function signOnce(
   signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
   deps: MemberDeps,
 ): Promise<Attestation[]> {
-  const binding = journalBindingOf(agreement.setHash, releases)
+  const { setHash, dueRows } = agreement
+  // Other rows give other reports for the same slots.
+  const binding = journalBindingOf(dueRows ? hashOf('phat.due-rows/1', [setHash, dueRows]) : setHash, releases)
   const { bound, standing } = await deps.journal.sign(run.id, worker.address, binding, signed, deps.clock.nowMs())
   crashAfter('worker.signed')
   if (bound === binding) return standing

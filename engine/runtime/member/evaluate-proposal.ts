@@ -26,17 +26,18 @@ export interface EvaluatedProposal extends VerifiedTask {
  */
 export async function evaluateProposal(
   task: MemberTask,
-  { set, setHash }: Agreement,
+  proposal: Agreement,
   deps: MemberDeps,
   tolerances: VerifyTolerances,
 ): Promise<EvaluatedProposal> {
   const verified = await verifyTask(task, deps, tolerances)
-  return memoizeEvaluation([set, setHash, ...sharedParts(task, deps)], () => evaluate(task, { set, setHash }, verified, deps))
+  const { set, setHash, dueRows } = proposal
+  return memoizeEvaluation([set, setHash, dueRows, ...sharedParts(task, deps)], () => evaluate(task, proposal, verified, deps))
 }
 
 async function evaluate(
   task: MemberTask,
-  proposal: Pick<Agreement, 'set' | 'setHash'>,
+  proposal: Pick<Agreement, 'set' | 'setHash' | 'dueRows'>,
   verified: VerifiedTask,
   deps: MemberDeps,
 ): Promise<EvaluatedProposal> {
@@ -47,7 +48,7 @@ async function evaluate(
   const window = { dueMs: run.dueMs, validityMs: terms.validityMs }
   const recomputed = agreeOn({ bundle, catalogue, run: run.id, observations: proposal.set, policy, basis: basisOf(task), window })
   if (!recomputed.ok) throw refuse(`The set does not agree: ${recomputed.shortfall.message}`)
-  const { agreement } = recomputed
+  const agreement = { ...recomputed.agreement, ...(proposal.dueRows && { dueRows: proposal.dueRows }) }
   if (agreement.setHash !== proposal.setHash) throw refuse('The set holds observations that do not belong to it.')
   const outcome = await evaluateTail({
     bundle,

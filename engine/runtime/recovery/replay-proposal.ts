@@ -34,7 +34,7 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 export async function replayProposal(
   deps: RuntimeDeps,
   deployment: MemberTask['deployment'],
-  { run, signedAct, bundleText, targets: claimed, queue, releases, state: claimedState, agreement: { set } }: RecalledProposal,
+  { run, signedAct, bundleText, targets: claimed, queue, releases, state: claimedState, agreement: { set, dueRows } }: RecalledProposal,
   state: StateProof,
 ): Promise<ReplayedProposal | null> {
   const { catalogue, recover } = deps
@@ -65,7 +65,7 @@ export async function replayProposal(
   const versions = Object.fromEntries(Object.values(claimed).flatMap((list) => list.map((one) => [one.chain, one.setVersion])))
   const signed = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
   const targets = withGasPerFeed(signed, Object.values(claimed).flat())
-  const { agreement } = result
+  const agreement = { ...result.agreement, ...(dueRows && { dueRows }) }
   const outcome = await evaluateTail({
     ...{ bundle, catalogue, targets, agreement, deployment: deployment.id, run: run.id, trigger: run.input },
     notAfterMs: queue?.notAfterMs,

@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../interfaces'
 import { isRetry, retriedCallOf } from '../../protocol/attest/retry'
+import { writeOfSlot } from '../../protocol/settle/safe-batch/due-rows'
 import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
@@ -46,7 +47,7 @@ export async function originOfCall(deps: Pick<RuntimeDeps, 'store' | 'catalogue'
     return old ? originOfCall(deps, old, call.slot) : { version, isLatestValue: false }
   }
   const writes = namedWritesOf(deps.catalogue, await loadVersion(deps, run.deploymentId, version))
-  const write = writes.find((one) => one.slot === slot)
+  const write = writeOfSlot(writes, slot)
   return { version, isLatestValue: write?.isLatestValue ?? false, write }
 }
 

@@ -18,6 +18,7 @@ import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
 import { itemsOfEffects } from './results/effect-items'
 import { faultItemsOf } from './safe/fault-items'
+import { replacedByLists } from './safe/row-items'
 import { loadStateUse } from './state'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
@@ -73,6 +74,7 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
     isReserved,
     latestValueSlots,
     safeItemKeys,
+    replacedKeys: await replacedByLists(deps, loaded, outcome, safeItemKeys),
     faults: faultItemsOf(loaded.bundle, deps.catalogue, outcome, safeItemKeys),
     awaitedWrites: awaitedWrites(loaded.bundle.content, outcome.reports),
     isLastWrite: await isLastWrite(deps, signed, change),

@@ -229,14 +229,14 @@ async function endByVerdict(
 export function settledReason({ reason }: Outcome, delivered: readonly SlotResult[]): EndReason {
   const writes = delivered.flatMap(writeResultsOf)
   const ignored = writes.flatMap(({ report, isIgnored }) => (isIgnored ? report.receiver : []))
+  const paid = delivered.flatMap(({ review }) => review?.paid ?? [])
+  const skipped = delivered.flatMap(({ review }) => review?.skipped ?? [])
   const notes = [
     ...(ignored.length > MAX_LISTED_FAILURES
       ? [`${ignored.length} feeds ignored their values, because they already held values that were observed later.`]
       : ignored.map((feed) => `The feed ${feed} ignored this value, because it already held a value that was observed later.`)),
     ...delivered.map((slot) => ('note' in slot && !slot.settlement?.superseded ? (slot.note ?? '') : '')),
-    ...delivered.flatMap(({ review }) =>
-      review && review.paid.length + review.skipped.length > 0 ? summarizeItems(review.paid, review.skipped).summary : [],
-    ),
+    paid.length + skipped.length > 0 ? summarizeItems(paid, skipped).summary : '',
   ]
   const failures = writes.flatMap((write) => failureOf(write) ?? [])
   const [first] = failures

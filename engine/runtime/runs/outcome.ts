@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import type { TailInput, TailResult } from '../../protocol/attest/evaluate-tail'
 import { quorumOf } from '../../protocol/committee/committee'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -12,8 +12,12 @@ import { loadState } from './state'
 const outcomes = createLruCachePerDeps<Promise<TailResult>>(1_000)
 const agreements = createLruCachePerDeps<Promise<Agreement>>(1_000)
 
+/** A pay list can have thousands of rows, so its run counts as this many more in a cache. */
+const LIST_CACHE_SIZE = 10
+
 /** Returns a run’s size in a cache. Its data grows with its workflow, so one with hundreds of bricks counts as many runs. */
-export const cacheSizeOf = ({ bundle }: PreparedRun): number => Math.ceil((bundle.content.plan.steps.length + 1) / 10)
+export const cacheSizeOf = ({ bundle }: PreparedRun): number =>
+  Math.ceil((bundle.content.plan.steps.length + 1) / 10) + (bundle.content.settlements.some(({ account }) => account) ? LIST_CACHE_SIZE : 0)
 
 /** Loads a run’s agreement. It never changes once stored, so it is cached. */
 export const agreementOf = (deps: Pick<RuntimeDeps, 'store'>, run: Hex): Promise<Agreement> =>
@@ -27,7 +31,11 @@ export const agreementOf = (deps: Pick<RuntimeDeps, 'store'>, run: Hex): Promise
 
 /** Puts an agreement that has just been stored into the cache, which saves reading it back. */
 export const rememberAgreement = (deps: Pick<RuntimeDeps, 'store'>, run: Hex, agreement: Agreement): void =>
-  agreements(deps).set(run, Promise.resolve(agreement), Math.ceil((Object.keys(agreement.values).length + 1) / 3))
+  agreements(deps).set(
+    run,
+    Promise.resolve(agreement),
+    Math.ceil((Object.keys(agreement.values).length + 1) / 3) + (agreement.dueRows ? LIST_CACHE_SIZE : 0),
+  )
 
 /**
  * Evaluates the workflow’s tail for a run’s agreement, once per process. The coordinator’s result has no authority of its own: it only
@@ -37,10 +45,20 @@ export const outcomeOf = (deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded
   outcomes(deps).once(loaded.run.id, () => evaluateRun(deps, loaded), cacheSizeOf(loaded))
 
 async function evaluateRun(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> {
+  const { run } = loaded
+  const input = await tailInputOf(deps, loaded, await agreementOf(deps, run.id))
+  return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)
+}
+
+/** Loads the inputs of a run’s tail for an agreement, which need not be stored yet. */
+export async function tailInputOf(
+  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  loaded: PreparedRun,
+  agreement: Agreement,
+): Promise<TailInput> {
   const { run, deployment, bundle, terms } = loaded
-  const agreement = await agreementOf(deps, run.id)
   const { version, values } = await loadState(deps.store, deployment.id, run.prepared)
-  const input = {
+  return {
     bundle,
     catalogue: deps.catalogue,
     deployment: deployment.id,
@@ -54,5 +72,4 @@ async function evaluateRun(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loade
     releases: run.prepared.releases,
     termsNonce: termsNonceOf(loaded.version.signedAct.act),
   }
-  return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)
 }

@@ -4,6 +4,7 @@ import { type DeliveryPolicy, deliveryPolicyOf, type WritePolicy } from '../../p
 import { type DeliveryRule, strictestRule } from '../../protocol/delivery/rules'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { RUN_KINDS } from '../../protocol/record/run-status'
+import { writeOfSlot } from '../../protocol/settle/safe-batch/due-rows'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { LoadedVersion, PreparedRun } from './load'
 
@@ -35,7 +36,7 @@ type Placed = Pick<SlotReport, 'slot' | 'feeds'>
 
 /** Returns the policies of the writes that these reports make. A group’s report makes several. */
 export function writePoliciesOf({ writes }: DeliveryPolicy, ...reports: readonly Placed[]): WritePolicy[] {
-  const slots = new Set(reports.flatMap((report) => (report.feeds ?? [report]).map(({ slot }) => slot)))
+  const slots = new Set(reports.flatMap((report) => report.feeds?.map(({ slot }) => slot) ?? writeOfSlot(writes, report.slot)?.slot ?? []))
   return writes.filter(({ slot }) => slots.has(slot))
 }
 

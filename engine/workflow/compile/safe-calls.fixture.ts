@@ -49,8 +49,8 @@ export const depositSettings = ({
 })
 
 /** A manual workflow that fetches a JSON array from `url`, and passes it to the Safe calls brick `pay`. */
-export const payListGraph = (url: string, settings: Settings = payListSettings()): Graph =>
-  graphOf({ start: ['manual@1'], fetch: ['http-fetch@5', { url }], agree: ['identical@1'], pay: ['safe-calls@1', settings] }, [
+export const payListGraph = (url: string, settings: Settings = payListSettings(), version = 1): Graph =>
+  graphOf({ start: ['manual@1'], fetch: ['http-fetch@5', { url }], agree: ['identical@1'], pay: [`safe-calls@${version}`, settings] }, [
     'start.run > fetch.run',
     'fetch.body > agree.value',
     'agree.value > pay.items',

@@ -51,7 +51,7 @@ export function checkAgreement(replay: Replay): string {
   assertEqual('agreement.nowMs', claimed.nowMs, nowMs)
   assertEqual('agreement.values', claimed.values, values)
   assertEqual('agreement.settled', claimed.settled, settled)
-  replay.agreement = result.agreement
+  replay.agreement = { ...result.agreement, ...('dueRows' in evidence.run && { dueRows: evidence.run.dueRows }) }
   return setHash
 }
 

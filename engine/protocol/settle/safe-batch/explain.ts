@@ -1,5 +1,5 @@
 import { decodeErrorResult, formatUnits, type Hex, zeroAddress, zeroHash } from 'viem'
-import { truncate } from '../../../../bricks/kit'
+import { type SettleAccount, truncate } from '../../../../bricks/kit'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
@@ -19,8 +19,13 @@ const MORE_GAS = 'Raise the gas limit of that call in the brick and deploy the n
 
 const nameItem = ({ ids }: BatchNames, key: Hex): string => (ids.has(key) ? `“${truncate(ids.get(key) ?? '', 66)}”` : `with the key ${key}`)
 
-const markDoneCall = ({ job }: SafePayload, keys: readonly Hex[]): string =>
+/** Says how the owner makes a job skip these keys. */
+export const markDoneCall = ({ job }: Pick<SafePayload, 'job'>, keys: readonly Hex[]): string =>
   `have the Safe call markDone(${job}, [${keys.join(', ')}]) on ${SAFE_CALLS_ADDRESS}`
+
+/** Says how the owner takes an unpaid item out of a job. */
+export const leaveOutAdvice = (job: Pick<SafePayload, 'job'>, key: Hex): string =>
+  `To leave the item out, ${markDoneCall(job, [key])}. ${BY_HAND}`
 
 function decodeModuleError(data: Hex) {
   try {
@@ -34,10 +39,24 @@ function decodeModuleError(data: Hex) {
 type ModuleError = NonNullable<ReturnType<typeof decodeModuleError>>
 type CallError = Extract<ModuleError, { args: readonly [bigint, bigint, ...unknown[]] }>
 
+const CALL_ERRORS = ['SafeRefused', 'NotAllowed', 'NoCode', 'OverAllowance', 'ShortOfFunds', 'CallFailed', 'TokenRefused', 'NotTrue']
+const isCallError = (error: ModuleError): error is CallError => CALL_ERRORS.includes(error.errorName)
+const isModuleDisabled = (error: CallError): boolean => error.errorName === 'SafeRefused' && decodeRevert(error.args[2]).reason === 'GS104'
+
+/** Returns the position of the item that a revert names, and why it fails. Returns undefined if the cause is the job’s, and no item’s. */
+export function explainRowRevert(revert: Revert, items: SafePayload['items'], account: SettleAccount) {
+  const error = decodeModuleError(revert.data)
+  if (!error || !isCallError(error) || isModuleDisabled(error) || error.errorName === 'NoCode') return undefined
+  const at = Number(error.args[0])
+  const rule = Number(items[at]?.calls[Number(error.args[1])]?.rule ?? 0)
+  const { code, cause, remedy } = causeOfCall(error, account.safe, { account, ids: new Map() })
+  return { at, refusal: { code, message: `Call ${rule + 1} (${account.calls[rule]?.name}) failed in a simulation: ${cause}.`, remedy } }
+}
+
 /** Explains why the Safe module refuses a batch. The result names the item by its id and the call, and replaces the revert’s reason. */
 export function explainBatchRevert(revert: Revert, batch: SafePayload, names: BatchNames, chainName: string) {
   const { code, cause, remedy, subject } = findCause(revert, batch, names, chainName)
-  const message = `${subject ? `${subject} failed` : 'The calls failed'}, so the Safe made none of this run’s calls: ${cause}.`
+  const message = `${subject ? `${subject} failed` : 'The calls failed'}, so the Safe made none of this report’s calls: ${cause}.`
   return { code, message, remedy, revert: { ...revert, reason: cause } } satisfies Explanation & { revert: Revert }
 }
 
@@ -54,6 +73,7 @@ function findCause(revert: Revert, batch: SafePayload, names: BatchNames, chainN
   const jobName = names.account ? `“${names.account.jobName}”` : job
   if (revert.kind === 'no_code') return notGranted(`the Safe module has not been created on ${chainName}`)
   const error = decodeModuleError(revert.data)
+  if (error && isCallError(error)) return explainCall(error, revert.kind === 'out_of_gas', batch, names)
   switch (error?.errorName) {
     case 'NotGranted':
       return notGranted(`the Safe ${safe} has not granted the job ${jobName} to this deployment, or has revoked it`)
@@ -62,15 +82,6 @@ function findCause(revert: Revert, batch: SafePayload, names: BatchNames, chainN
         `the Safe ${safe} has granted the job ${jobName} other rules than this run’s version needs`,
         `If this is the newest version: ${SETUP_REMEDY} Otherwise have the newest version do this work, because a signed call keeps its rules.`,
       )
-    case 'SafeRefused':
-    case 'NotAllowed':
-    case 'NoCode':
-    case 'OverAllowance':
-    case 'ShortOfFunds':
-    case 'CallFailed':
-    case 'TokenRefused':
-    case 'NotTrue':
-      return explainCall(error, revert.kind === 'out_of_gas', batch, names)
     default:
       return revert.kind === 'out_of_gas'
         ? {
@@ -83,8 +94,7 @@ function findCause(revert: Revert, batch: SafePayload, names: BatchNames, chainN
 }
 
 function explainCall(error: CallError, isOutOfGas: boolean, batch: SafePayload, names: BatchNames): Cause {
-  if (error.errorName === 'SafeRefused' && decodeRevert(error.args[2]).reason === 'GS104')
-    return notGranted(`the Safe ${batch.safe} has not enabled the module`)
+  if (isModuleDisabled(error)) return notGranted(`the Safe ${batch.safe} has not enabled the module`)
   const [itemIndex, callIndex] = error.args
   const { key = zeroHash, calls = [] } = batch.items[Number(itemIndex)] ?? {}
   const { rule = callIndex, to = zeroAddress } = calls[Number(callIndex)] ?? {}
@@ -93,7 +103,7 @@ function explainCall(error: CallError, isOutOfGas: boolean, batch: SafePayload, 
   const found = isOutOfGas
     ? { code: 'delivery_out_of_gas', cause: 'it ran out of gas', remedy: MORE_GAS }
     : causeOfCall(error, batch.safe, names)
-  const leaveOut = key === zeroHash ? '' : ` To leave the item out, ${markDoneCall(batch, [key])}. ${BY_HAND}`
+  const leaveOut = key === zeroHash ? '' : ` ${leaveOutAdvice(batch, key)}`
   return { ...found, subject, remedy: found.remedy + leaveOut }
 }
 

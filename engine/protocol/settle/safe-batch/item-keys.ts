@@ -1,7 +1,7 @@
 // The keys of a Safe job’s open items. A key lists the work that its item stands for, so a later run replaces the item only if it has
 // taken over all of that work. A job that fails every minute then has one item, and an id that has left the list keeps its own.
 
-import { concatHex, type Hex, keccak256 } from 'viem'
+import { concatHex, type Hex, isHash, keccak256 } from 'viem'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import { hashCalls, isKeyed } from './batch'
 
@@ -41,6 +41,27 @@ const coveredKeys = (openKeys: readonly string[], start: string, covered: Readon
         .every((token) => covered.has(token)),
   )
 
+const tokensOf = ({ key, calls }: SafePayload['items'][number]) => ({
+  id: tokenOf(key),
+  work: tokenOf(keccak256(concatHex([key, hashCalls(calls)]))),
+})
+
+/** Returns those of `openKeys` that stand for a report whose unpaid items are all among `items`. */
+export function coveredBatchKeys(jobKey: string, items: SafePayload['items'], openKeys: readonly string[]): string[] {
+  const start = `${jobKey}/items/`
+  if (!openKeys.some((key) => key.startsWith(start))) return []
+  return coveredKeys(openKeys, start, new Set(['', ...items.map(tokensOf).flatMap(({ id, work }) => [id, work])]))
+}
+
+/** Returns the key of the item for one row of a pay list. The payment of its id closes that item, unless the key has a `variant`. */
+export const rowKeyOf = (jobKey: string, key: Hex, variant?: string): string => `${jobKey}/row/${key}${variant ? `/${variant}` : ''}`
+
+/** Reads such a key. Returns undefined for any other. */
+export function parseRowKey(itemKey: string): { key: Hex; variant: string | undefined } | undefined {
+  const [key = '', variant] = itemKey.split('/row/')[1]?.split('/') ?? []
+  return isHash(key) ? { key, variant } : undefined
+}
+
 /**
  * Returns the key of the item for a list that could not be encoded, and those of such items in `openKeys` that a run with this list
  * replaces. `listed` has undefined for an item without a valid id. With `needsOwner`, only another failure replaces the item.
@@ -62,13 +83,13 @@ export function faultKeysOf(jobKey: string, listed: readonly (Hex | undefined)[]
  * or event, which no other run has anything to do with.
  */
 export function itemKeysOf({ chain, batch, open, isUnique, isRepeated }: EndedBatch, openKeys: readonly string[]) {
-  const prefix = `${jobKeyOf({ chain, safe: batch.safe, job: batch.job })}/`
+  const jobKey = jobKeyOf({ chain, safe: batch.safe, job: batch.job })
+  const prefix = `${jobKey}/`
   if (isKeyed(batch)) {
-    const tokens = batch.items.map(({ key, calls }) => ({ id: tokenOf(key), work: tokenOf(keccak256(concatHex([key, hashCalls(calls)]))) }))
-    const covered = new Set(['', ...tokens.flatMap(({ id, work }) => [id, work])])
-    const own = tokens.flatMap(({ id, work }, index) => (open && !open.includes(index) ? [] : isUnique ? work : id))
-    const start = `${prefix}items/`
-    return { key: start + own.join(','), supersedes: coveredKeys(openKeys, start, covered) }
+    const own = batch.items.map(tokensOf).flatMap(({ id, work }, index) => (open && !open.includes(index) ? [] : isUnique ? work : id))
+    const paidRows = batch.items.flatMap(({ key }, index) => (open && !open.includes(index) ? rowKeyOf(jobKey, key) : []))
+    const supersedes = [...coveredBatchKeys(jobKey, batch.items, openKeys), ...openKeys.filter((key) => paidRows.includes(key))]
+    return { key: `${prefix}items/${own.join(',')}`, supersedes }
   }
   if (isUnique) return undefined
   // A later payment does not make up for a missed one, so that item has no key, and nothing replaces it.

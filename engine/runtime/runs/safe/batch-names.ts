@@ -16,9 +16,9 @@ export async function loadBatchNames(deps: Pick<RuntimeDeps, 'store' | 'catalogu
   }
   if (!isPrepared(loaded)) return { ids: new Map() }
   const { content } = loaded.bundle
-  const { reports, traces } = await outcomeOf(deps, loaded)
+  const { reports, traces, lists } = await outcomeOf(deps, loaded)
   const node = reports.find((report) => report.slot === slot)?.node ?? ''
-  const items = accountItemsOf(content, deps.catalogue, node, traces[node]?.inputs ?? {})
+  const items = lists?.get(node)?.rows ?? accountItemsOf(content, deps.catalogue, node, traces[node]?.inputs ?? {})
   return {
     account: accountOf(content, deps.catalogue, node),
     ids: new Map(items.flatMap(({ key, id }) => (id === undefined ? [] : [[key, id]]))),

@@ -2,24 +2,59 @@ import { summarizeItems } from '../../../../bricks/kit/safe/summary'
 import type { WriteResult } from '../../../protocol/attest/write-result'
 import type { BatchReview } from '../../../protocol/record/batch-review'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
+import { countUnpaid, rowsAt } from '../../../protocol/settle/safe-batch/due-rows'
+import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { chainOf, type RuntimeDeps } from '../../deps'
+import type { PreparedRun } from '../load'
+import { agreementOf, outcomeOf } from '../outcome'
 import type { SlotResult } from '../results/slot-results'
 import { readItems } from './read-module'
 import { statusByOthers } from './review-batches'
 
 const NOT_BY_HAND = 'A later run may still pay these items, so do not pay them by hand before you have read the open item.'
 
+type DecideReports = (slots: readonly SlotResult[]) => Promise<WriteResult | undefined>
+
 /**
- * Returns the result of a write to the Safe module, from its items. `decideReport` gives the result of its report, and that is also the
- * result of any other write. A failure belongs to a report but a payment to a key, so a write whose items other runs have paid has not failed.
+ * Returns the result of a write to the Safe module, from its items. `decideReports` gives the result of reports, and that is also the result
+ * of any other write. A list counts as delivered if any of its reports has paid an item, and its outputs name only what is paid.
  */
-export async function decideBatch(
+export async function decideBatches(
   deps: RuntimeDeps,
-  [slot]: readonly SlotResult[],
+  loaded: PreparedRun,
+  slots: readonly SlotResult[],
+  decideReports: DecideReports,
+): Promise<WriteResult | undefined> {
+  const [first] = slots
+  if (!first || !batchOf(first.report)) return decideReports(slots)
+  const { node } = first.report
+  const list = (await outcomeOf(deps, loaded)).lists?.get(node)
+  if (!list) return decideBatch(deps, first, () => decideReports(slots))
+  const results: WriteResult[] = []
+  // The last report is decided last, so starting there spares the chain the other requests until then.
+  for (const slot of slots.toReversed()) {
+    const result = await decideBatch(deps, slot, () => decideReports([slot]))
+    if (!result) return undefined
+    results.unshift(result)
+  }
+  const delivered = results.find((result) => result.kind === 'delivered')
+  if (!delivered) return results.find(({ kind }) => kind === 'failed') ?? results[0]
+  const { dueRows = {}, otherRows = {} } = await agreementOf(deps, loaded.run.id)
+  const { paid: paidBefore = [], held = [] } = ownEntryOf(otherRows, node) ?? {}
+  const paid = slots.flatMap(({ review }, at) => (results[at]?.kind === 'delivered' && review?.paid) || [])
+  const skipped = slots.flatMap(({ review }, at) => (results[at]?.kind !== 'failed' && review?.skipped) || [])
+  const unpaid = held.length + (ownEntryOf(dueRows, node)?.length ?? 0) - paid.length - skipped.length
+  const outputs = summarizeItems(paid, [...rowsAt(list, paidBefore).flatMap(({ id }) => id ?? []), ...skipped])
+  return { ...delivered, outputs: { ...outputs, summary: unpaid > 0 ? `${outputs.summary} ${countUnpaid(unpaid)}` : outputs.summary } }
+}
+
+/** A failure belongs to a report but a payment to a key, so a report whose items other runs have paid has not failed. */
+async function decideBatch(
+  deps: RuntimeDeps,
+  slot: SlotResult,
   decideReport: () => Promise<WriteResult | undefined>,
 ): Promise<WriteResult | undefined> {
-  const batch = slot && batchOf(slot.report)
-  if (!batch) return decideReport()
+  const batch = batchOf(slot.report)
   const { review } = slot
   if (review?.status === 'not_due') return nothingDue(review)
   const result = await decideReport()

@@ -39,13 +39,15 @@ export async function openPayments(otherHosts: readonly string[] = []) {
   const finalize = async () => installation.node?.finalize()
 
   /** A delivery’s event is searched by its time, so no more blocks are mined at once than are needed. */
-  async function awaitsFinality({ run, settlements: [settlement] }: Detail) {
-    if (!settlement) return run.status !== 'due'
-    return settlement.blockNumber !== null && settlement.blockNumber > (await chainOf(deps, CHAIN).final()).number
+  async function awaitsFinality({ run, settlements }: Detail) {
+    if (settlements.length === 0) return run.status !== 'due'
+    const blocks = settlements.flatMap(({ blockNumber }) => blockNumber ?? [])
+    const final = await chainOf(deps, CHAIN).final()
+    return blocks.length === settlements.length && blocks.some((block) => block > final.number)
   }
 
-  const listGraph = ({ address, token }: TestSafe, settings = {}) =>
-    payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings })
+  const listGraph = ({ address, token }: TestSafe, settings = {}, version = 1) =>
+    payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings }, version)
 
   /** Deploys a workflow whose brick `pay` uses a Safe. By default it pays the API’s list. */
   async function deploy(safe: TestSafe, graph: Graph = listGraph(safe), operators = OPERATORS) {
@@ -79,9 +81,9 @@ export async function openPayments(otherHosts: readonly string[] = []) {
       )
     const finish = (run: Hex) => until(run, (detail) => detail.run.endedMs !== null, true)
 
-    /** Lists an amount for each id, and starts a run. */
-    async function start(amounts: Record<number, string> = {}) {
-      list = Object.entries(amounts).map(([id, amount]) => ({ id, to: payeeOf(Number(id)), amount }))
+    /** Lists these rows, or an amount for each id, and starts a run. */
+    async function start(amounts: Record<number, string> | object[] = {}) {
+      list = Array.isArray(amounts) ? amounts : Object.entries(amounts).map(([id, amount]) => ({ id, to: payeeOf(Number(id)), amount }))
       const { run } = await queue.act('run')
       if (!run) throw new Error('The act started no run.')
       return run
@@ -89,7 +91,7 @@ export async function openPayments(otherHosts: readonly string[] = []) {
 
     return {
       ...{ queue, account, forwarder, load, until, finish, start },
-      run: async (amounts?: Record<number, string>) => finish(await start(amounts)),
+      run: async (amounts?: Parameters<typeof start>[0]) => finish(await start(amounts)),
       result: async (run: Hex) => decideWrite(deps, await load(run), 'pay'),
       /** Executes the setup file, for a Safe that has not enabled the module. */
       async setUp() {
@@ -109,6 +111,7 @@ export async function openPayments(otherHosts: readonly string[] = []) {
   return {
     ...{ coordinator, deploy, listGraph, query, pass: suite.pass },
     url: installation.anvil.url,
+    pass: suite.pass,
     /** Lets all reports expire in a final block. */
     expire: () => suite.pass(5 * MINUTE_MS).then(finalize),
     close: () => watchers.stop().then(coordinator.close).then(api.close),

@@ -1,0 +1,109 @@
+import { formatUnits, type Hex, hexToBigInt, slice, zeroAddress } from 'viem'
+import { truncate } from '../../../../bricks/kit'
+import type { AccountRow, RowRefusal, SafeCall } from '../../../../bricks/kit/definition/account'
+import { MAX_LIST_REPORTS } from './due-rows'
+
+const TRANSFER = '0xa9059cbb'
+const APPROVE = '0x095ea7b3'
+
+/** What a job may still spend of one asset, by its allowance or by the Safe’s balance. */
+export interface Budget {
+  kind: 'allowance' | 'balance'
+  asset: Hex
+  decimals: number
+  left: bigint
+  /** An allowance’s amount for a whole period. Absent if it never refills. */
+  refillsTo?: bigint
+}
+
+/** A row that is not paid, and why. */
+export type HeldRow = AccountRow & { refusal: RowRefusal }
+
+/** Returns the position in a batch of the row that makes it fail, with the reason. Undefined if no single row does. */
+export type Simulate = (batch: readonly AccountRow[]) => Promise<{ at: number; refusal: RowRefusal } | undefined>
+
+/** Counts as the module does: an approval uses the allowance, but not the balance. */
+function costOf({ kind, asset }: Budget, calls: readonly SafeCall[]): bigint {
+  return calls.reduce((sum, { to, value, data }) => {
+    if (asset === zeroAddress) return sum + value
+    const isCounted = to === asset && (data.startsWith(TRANSFER) || (kind === 'allowance' && data.startsWith(APPROVE)))
+    return isCounted ? sum + hexToBigInt(slice(data, 36, 68)) : sum
+  }, 0n)
+}
+
+/** Returns the budgets after these calls. */
+export const spend = (budgets: readonly Budget[], calls: readonly SafeCall[]): Budget[] =>
+  budgets.map((budget) => {
+    const left = budget.left - costOf(budget, calls)
+    return { ...budget, left: left > 0n ? left : 0n }
+  })
+
+/** Holds a row, and names it in the message. */
+export const holdRow = (row: AccountRow, { message, ...refusal }: RowRefusal): HeldRow => ({
+  ...row,
+  refusal: { ...refusal, message: `Item “${truncate(row.id ?? '', 70)}”: ${message}` },
+})
+
+const RUN_IS_FULL: RowRefusal = {
+  code: 'too_many_calls',
+  message: `The run has ${MAX_LIST_REPORTS} transactions, which is the limit.`,
+  remedy: 'To pay more in one run, raise “Items per transaction”.',
+}
+
+interface Limits {
+  rowsPerReport: number
+  budgets: readonly Budget[]
+  simulate: Simulate
+  /** The keys that are used already, and so cost nothing. */
+  free: ReadonlySet<Hex>
+}
+
+/**
+ * Chooses the rows that fit the budgets and would succeed, first fit in the list’s order. Each report is simulated as a whole, because rows
+ * that pass alone can fail together. A row that fails leaves its place and its budget to later ones.
+ */
+export async function fitRows(rows: readonly AccountRow[], limits: Limits): Promise<{ due: AccountRow[]; held: HeldRow[] }> {
+  const due: AccountRow[] = []
+  const held: HeldRow[] = []
+  let { budgets } = limits
+  let waiting = rows
+  while (waiting.length > 0 && due.length < MAX_LIST_REPORTS * limits.rowsPerReport) {
+    const { batch, short, after } = fillReport(waiting, { ...limits, budgets })
+    const failure = batch.length > 0 ? await limits.simulate(batch) : undefined
+    const failed = failure && batch[failure.at]
+    if (failed) {
+      held.push(holdRow(failed, failure.refusal))
+      waiting = waiting.filter((row) => row !== failed)
+      continue
+    }
+    due.push(...batch)
+    held.push(...short)
+    budgets = after
+    waiting = waiting.slice(batch.length + short.length)
+  }
+  return { due, held: [...held, ...waiting.map((row) => holdRow(row, RUN_IS_FULL))] }
+}
+
+function fillReport(rows: readonly AccountRow[], { rowsPerReport, budgets, free }: Limits) {
+  const batch: AccountRow[] = []
+  const short: HeldRow[] = []
+  let after = budgets
+  for (const row of rows) {
+    if (batch.length === rowsPerReport) break
+    const calls = free.has(row.key) ? [] : row.calls
+    const exceeded = after.find((budget) => costOf(budget, calls) > budget.left)
+    if (exceeded) short.push(holdRow(row, explainShortfall(exceeded, costOf(exceeded, calls))))
+    else {
+      batch.push(row)
+      after = spend(after, calls)
+    }
+  }
+  return { batch, short, after }
+}
+
+function explainShortfall({ kind, decimals, left, refillsTo = 0n }: Budget, cost: bigint): RowRefusal {
+  const message = `It needs ${formatUnits(cost, decimals)}, and the ${kind === 'balance' ? 'Safe' : kind} has ${formatUnits(left, decimals)} left.`
+  if (kind === 'balance') return { code: 'safe_short_of_funds', message, remedy: 'Send funds to the Safe.' }
+  const first = cost > refillsTo ? 'No refill covers it. Check the amount' : 'Wait until the allowance refills'
+  return { code: 'safe_over_allowance', message, remedy: `${first}, or raise the allowance in the brick and execute the new setup file.` }
+}

@@ -1,0 +1,141 @@
+import { encodeFunctionData, keccak256, stringToHex } from 'viem'
+import { afterAll, expect, test, vi } from 'vitest'
+import { Fault } from '../../../../bricks/kit'
+import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
+import { safeCallsAbi } from '../../../contracts/abi.gen'
+import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import { graphOf, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
+import { memberTask } from '../../coordinator/member-task'
+import { CHAIN } from '../../coordinator/queue.fixture'
+import { OPERATORS } from '../../coordinator/queue-suite.fixture'
+import { chainOf } from '../../deps'
+import { openSafe } from '../../testing/safe.fixture'
+import { minerOf } from '../../testing/saved-chain.fixture'
+import { senderKey, signedMessage, started } from '../../testing/webhook.fixture'
+import { openPayments, payeeOf } from './payments.fixture'
+
+const payments = await openPayments()
+afterAll(() => payments.close())
+const { deps, installation, clock } = payments.coordinator
+const miner = minerOf(payments.url)
+const row = (id: string | number, payee: number, amount: string) => ({ id, to: payeeOf(payee), amount })
+const range = (length: number, first = 1) => Array.from({ length }, (_, at) => first + at)
+
+async function openJob({ settings = {}, graph = undefined, operators = OPERATORS, isSetUp = true } = {}) {
+  const safe = await openSafe(payments.url)
+  const job = await payments.deploy(safe, graph?.(safe) ?? payments.listGraph(safe, settings, 2), operators)
+  if (isSetUp) await job.setUp()
+  const paid = (...ids: number[]) => Promise.all(ids.map(async (id) => Number(await safe.tokensOf(payeeOf(id))) / 1e6))
+  const reasons = async () => (await job.openItems()).map(({ reason }) => reason).sort()
+  return { ...job, safe, paid, reasons }
+}
+
+const failedChecks = async (evidence: unknown) =>
+  (await verifyEvidence(JSON.parse(JSON.stringify(evidence)), deps.catalogue)).checks.filter(({ ok }) => ok === false)
+
+test('1,000 rows are paid at once, count towards no limit afterwards, and their evidence verifies', async () => {
+  const job = await openJob()
+  const rows = range(1_001).map((id) => row(`inv-${id}`, id % 4, '0.5'))
+  const first = await job.run(rows.slice(0, 1_000))
+  expect([first.run.status, first.settlements.length, await job.paid(0, 1, 2, 3)]).toEqual(['settled', 63, [125, 125, 125, 125]])
+  expect(first.run.reason).toContain('Paid 1000 items')
+
+  const { run, settlements } = await job.run(rows)
+  expect([run.status, settlements.length, await job.paid(1), await job.openItems()]).toEqual(['settled', 1, [125.5], []])
+  expect(await job.result(run.id)).toMatchObject({ outputs: { paid: ['inv-1001'], skipped: { length: 1_000 } } })
+  expect(await failedChecks(await installation.engine.getEvidence(first.run.id))).toEqual([])
+  expect(await failedChecks(await installation.engine.getEvidence(run.id))).toEqual([])
+}, 300_000)
+
+test('rows that cannot be paid hold up only themselves, have one item each, and outlive the list', async () => {
+  const job = await openJob({ operators: [] })
+  const amounts = { 1: '600', 2: '600', 3: 'ten', 4: '5' }
+  const { run } = await job.run(amounts)
+  expect(await job.result(run.id)).toMatchObject({
+    outputs: { paid: ['1', '4'], summary: 'Paid 2 items: 1, 4. 2 items of the list are not paid.' },
+  })
+  const again = await job.run(amounts)
+  expect([again.run.status, await failedChecks(await installation.engine.getEvidence(again.run.id))]).toEqual(['skipped', []])
+  await job.run({ 1: '601' })
+  await job.run({ 1: '602' })
+  expect(await job.reasons()).toEqual([
+    expect.stringMatching(/^Item “1”: The same id was used before .* Send 602 /),
+    expect.stringMatching(`^Item “2”: It needs 600, and the allowance has 395 left. Not carried out: Send 600 .* to ${payeeOf(2)}`),
+    expect.stringMatching(/^Item “3”, call 1/),
+  ])
+  const args = [job.account.job, [keccak256(stringToHex('2'))]] as const
+  await job.safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args }))
+  await installation.node.finalize()
+  await job.run({ 1: '600', 3: '10' })
+  expect([await job.paid(1, 2, 3, 4), await job.openItems()]).toEqual([[600, 0, 10, 5], []])
+})
+
+test('messages pay their lists without counting a row in flight twice, or paying another spelling of its id', async () => {
+  const hook = { auth: 'ed25519', publicKey: senderKey, payload: 'fields', fields: { rows: 'json' }, sample: '{"rows":[]}' }
+  const graph = ({ address, token }) =>
+    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@2', { ...payListSettings({ safe: address, token }), maxItems: 1 }] }, [
+      'in.rows > pay.items',
+    ])
+  const job = await openJob({ graph })
+  const send = async (...rows: object[]) =>
+    (await started(installation.engine.deliver(job.queue.id, signedMessage(JSON.stringify({ rows }), clock.nowMs())))).run
+  await job.finish(await send(row('first', 1, '1')))
+  await miner.setAutomine(false)
+  const first = await send(row('aBc', 2, '400'), row('d', 3, '400'))
+  await job.until(first, ({ settlements }) => settlements.length === 2)
+  const second = await send(row('d', 3, '400'), row('AbC', 2, '1'), row('e', 4, '400'), row('f', 5, '199'))
+  await job.until(second, ({ settlements }) => settlements.length === 1)
+  await miner.mine({ blocks: 1, interval: 0 })
+  await miner.setAutomine(true)
+  expect([(await job.finish(first)).run.status, (await job.finish(second)).run.status]).toEqual(['settled', 'settled'])
+  expect(await job.result(first)).toMatchObject({ outputs: { paid: ['aBc', 'd'] } })
+  expect(await job.paid(2, 3, 4, 5)).toEqual([400, 400, 0, 199])
+  expect(await job.reasons()).toEqual([expect.stringContaining('another spelling of “aBc”'), expect.stringContaining('has 199 left')])
+})
+
+test('an upgrade keeps the ids that version 1 has paid, and refuses their other spellings unless ids are case-sensitive', async () => {
+  const job = await openJob({ graph: (safe) => payments.listGraph(safe) })
+  await job.run([row('inv-7', 1, '20'), row('inv-8', 2, '20')])
+  await job.queue.upgrade(payments.listGraph(job.safe, {}, 2))
+  const rows = [row('INV-7', 1, '20'), row('inv-8 ', 2, '20'), row('inv-8', 2, '20')]
+  await job.run(rows)
+  expect([await job.paid(1, 2), (await job.openItems()).length]).toEqual([[20, 20], 2])
+  await job.queue.upgrade(payments.listGraph(job.safe, { caseSensitiveIds: true }, 2))
+  await job.run(rows)
+  expect([await job.paid(1, 2), await job.reasons()]).toEqual([[40, 20], [expect.stringMatching(/^Item “inv-8 ”/)]])
+})
+
+test('reports that failed for want of a grant are replaced by a run that splits their rows differently', async () => {
+  const job = await openJob({ settings: { maxItems: 2 }, isSetUp: false })
+  const { run } = await job.run({ 2: '1', 3: '1', 4: '1' })
+  expect([run.status, (await job.openItems()).length]).toEqual(['failed', 2])
+
+  const task = await memberTask(deps, await job.load(run.id))
+  const otherRows = { ...(await deps.store.agreement(run.id)), dueRows: { pay: [0] } }
+  await expect(deps.nodes.attest({ ...task, worker: task.prepared.committee.members[0] }, otherRows)).rejects.toMatchObject({
+    code: 'bound_elsewhere',
+  })
+
+  await payments.expire()
+  await job.setUp()
+  await job.run({ 1: '1', 2: '1', 3: '1', 4: '1' })
+  expect([await job.paid(1, 2, 3, 4), await job.openItems()]).toEqual([[1, 1, 1, 1], []])
+})
+
+test('a run waits while the module cannot be read, and then keeps its rows as items', async () => {
+  const job = await openJob()
+  const chain = chainOf(deps, CHAIN)
+  const { call } = chain
+  const down = new Fault('chain_unreachable', 'The node is down.', { remedy: 'Check the node.', retry: true })
+  const outage = vi
+    .spyOn(chain, 'call')
+    .mockImplementation((query, at) => (query.to === SAFE_CALLS_ADDRESS ? Promise.reject(down) : call(query, at)))
+  const run = await job.start({ 1: '10' })
+  await job.until(run, (detail) => detail.run.reason.includes('waits until the Safe’s paid ids can be read'))
+  await payments.pass((await job.load(run)).terms.validityMs / 2)
+  await job.finish(run)
+  expect(await job.reasons()).toEqual([expect.stringContaining('did not show whether it is paid')])
+  outage.mockRestore()
+  await job.run({ 1: '10' })
+  expect([await job.paid(1), await job.openItems()]).toEqual([[10], []])
+})

@@ -1,0 +1,61 @@
+import { Fault } from '../../../../bricks/kit'
+import type { Agreement } from '../../../protocol/agree/agreement'
+import { evaluateTail } from '../../../protocol/attest/evaluate-tail'
+import { RUN_KINDS } from '../../../protocol/record/run-status'
+import { type DueRows, describeHeld, type OtherRows } from '../../../protocol/settle/safe-batch/due-rows'
+import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { accountOf } from '../../../workflow/compile/accounts'
+import type { RuntimeDeps } from '../../deps'
+import type { PreparedRun } from '../load'
+import { tailInputOf } from '../outcome'
+import type { ListJob } from './list-job'
+import { storeRowItems } from './row-items'
+import { holdAllRows, type RowSelection, selectRows } from './select-rows'
+
+const positionsOf = (rows: readonly { index: number }[]): number[] => rows.map(({ index }) => index)
+
+/**
+ * Adds to an agreement the rows of each pay list that the run pays, and opens an item for each row that it cannot pay. The items are stored
+ * before anybody signs, so they do not depend on how the run ends. Returns `waitReason` while a list’s chain cannot be read.
+ */
+export async function planLists(
+  deps: RuntimeDeps,
+  loaded: PreparedRun,
+  agreement: Agreement,
+): Promise<{ agreement: Agreement; remarks: string[] } | { waitReason: string }> {
+  const { run, terms } = loaded
+  const { content } = loaded.bundle
+  const hasSafe = content.settlements.some(({ account }) => account)
+  const lists = hasSafe ? (await evaluateTail(await tailInputOf(deps, loaded, { ...agreement, dueRows: {} }))).lists : undefined
+  if (!lists) return { agreement, remarks: [] }
+  // The reports need the rest of their validity to reach the chain.
+  const deadlineMs = agreement.nowMs + terms.validityMs / 3
+  const isUnique = RUN_KINDS[run.kind].hasOwnInput
+  const dueRows: DueRows = {}
+  const otherRows: OtherRows = {}
+  const remarks: string[] = []
+  for (const [node, list] of lists) {
+    const account = accountOf(content, deps.catalogue, node)
+    if (!account) throw new Error(`The step ${node} has a list, but no Safe.`)
+    const openKeys = await deps.store.openItemKeys(run.deploymentId, `${jobKeyOf(account)}/`)
+    const job: ListJob = { run, node, list, account, openKeys, deadlineMs, isUnique }
+    let selection: RowSelection
+    try {
+      selection = await selectRows(deps, job)
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error
+      // A scheduled run’s other writes must not wait for this chain.
+      const mayWait = deps.clock.nowMs() < deadlineMs && (isUnique || content.settlements.length === 1)
+      if (mayWait) return { waitReason: `The run waits until the Safe’s paid ids can be read. ${error.message}` }
+      selection = await holdAllRows(deps, job, error)
+      remarks.push(`The Safe’s paid ids could not be read. ${error.message}`)
+    }
+    await storeRowItems(deps, job, selection)
+    const { due, paid, held } = selection
+    dueRows[node] = positionsOf(due)
+    otherRows[node] = { paid: positionsOf(paid), held: positionsOf(held) }
+    if (paid.length > 0) remarks.push(`${paid.length} of ${list.rows.length} items had already been paid or marked as done.`)
+    if (held.length > 0) remarks.push(describeHeld(held.map(({ refusal }) => refusal)))
+  }
+  return { agreement: { ...agreement, dueRows, otherRows }, remarks }
+}

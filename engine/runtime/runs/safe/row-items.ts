@@ -1,0 +1,77 @@
+import { hexToBigInt } from 'viem'
+import type { TailResult } from '../../../protocol/attest/evaluate-tail'
+import { hashCalls } from '../../../protocol/settle/safe-batch/batch'
+import { rowsAt } from '../../../protocol/settle/safe-batch/due-rows'
+import { leaveOutAdvice, markDoneCall } from '../../../protocol/settle/safe-batch/explain'
+import type { HeldRow } from '../../../protocol/settle/safe-batch/fit-rows'
+import { coveredBatchKeys, jobKeyOf, parseRowKey, rowKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { ownEntryOf } from '../../../workflow/graph/of-node'
+import type { RuntimeDeps } from '../../deps'
+import type { PreparedRun } from '../load'
+import { agreementOf } from '../outcome'
+import type { ListJob } from './list-job'
+import type { RowSelection } from './select-rows'
+
+/** Marks the item of a paid id that a polled source now lists with other calls. It is one item, however often those change. */
+const CHANGED = 'changed'
+
+/** Opens one item for each held row that has none, and closes the items of the rows that final blocks show as paid. */
+export async function storeRowItems(
+  { store, clock }: RuntimeDeps,
+  job: ListJob,
+  { due, paid, held, records }: RowSelection,
+): Promise<void> {
+  const { run, account, list, openKeys, isUnique } = job
+  const jobKey = jobKeyOf(account)
+  const counts = new Map<string, number>()
+  function variantOf({ id, key, calls }: HeldRow): string | undefined {
+    if (id !== undefined) return records.has(key) ? (isUnique ? hashCalls(calls) : CHANGED) : undefined
+    // A row without an id is known by its calls, because its position can change.
+    const content = hashCalls(calls)
+    counts.set(content, (counts.get(content) ?? 0) + 1)
+    return `${content}-${counts.get(content)}${isUnique ? `-${run.id}` : ''}`
+  }
+  const items = held.map((row) => ({
+    key: rowKeyOf(jobKey, row.key, variantOf(row)),
+    // The source may drop the row, so the item says what is owed.
+    reason: row.calls.length > 0 ? `${row.refusal.message} Not carried out: ${list.describe(row)}.` : row.refusal.message,
+    remedy: `${row.refusal.remedy} ${closingAdvice(job, row, records.has(row.key))}`,
+  }))
+  const [heldKeys, paidKeys] = [new Set(items.map(({ key }) => key)), new Set(paid.map(({ key }) => key))]
+  const closed = openKeys.filter((key) => {
+    const row = parseRowKey(key)
+    const record = row && records.get(row.key)
+    if (!row || !record?.isFinal || heldKeys.has(key)) return false
+    const isMarkedDone = hexToBigInt(record.callsHash) === 0n
+    return row.variant === undefined || isMarkedDone || (row.variant === CHANGED && paidKeys.has(row.key))
+  })
+  // A run that has reports replaces earlier ones only when it ends.
+  if (due.length === 0) closed.push(...coveredBatchKeys(jobKey, [...paid, ...held], openKeys))
+  if (items.length + closed.length > 0) await store.saveRowItems(run, items, closed, clock.nowMs())
+}
+
+function closingAdvice({ account, isUnique }: ListJob, { id, key, refusal }: HeldRow, isUsed: boolean): string {
+  if (id === undefined || refusal.code === 'item_id_respelled') return 'Dismiss this item once the list is corrected.'
+  if (isUsed) return `Then dismiss this item. If the old id stays in the list, ${markDoneCall(account, [key])}.`
+  const next = isUnique
+    ? 'Then send the list again as a new message or run, which pays only unpaid ids.'
+    : 'Each run that lists the id tries again.'
+  return `${next} This item closes when it is paid. ${leaveOutAdvice(account, key)}`
+}
+
+/** Returns the keys of the failed reports whose rows a run’s lists have taken over, in whichever of its reports or items. */
+export async function replacedByLists(
+  deps: Pick<RuntimeDeps, 'store'>,
+  { run, bundle }: PreparedRun,
+  { lists }: Pick<TailResult, 'lists'>,
+  openKeys: readonly string[],
+): Promise<string[]> {
+  if (!lists || openKeys.length === 0) return []
+  const { dueRows = {}, otherRows = {} } = await agreementOf(deps, run.id)
+  return bundle.content.settlements.flatMap(({ node, account }) => {
+    const [list, due = [], others] = [lists.get(node), ownEntryOf(dueRows, node), ownEntryOf(otherRows, node)]
+    return list && account && others
+      ? coveredBatchKeys(jobKeyOf(account), rowsAt(list, [...due, ...others.paid, ...others.held]), openKeys)
+      : []
+  })
+}
