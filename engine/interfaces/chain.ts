@@ -147,7 +147,7 @@ export interface Chain {
   /** Returns the recipient and calldata of a transaction, or null if the node does not have it. A contract creation has no recipient. */
   transaction(hash: Hex): Promise<{ to: Address | null; data: Hex } | null>
   /** Returns the matching events in blocks `from` to `to`. A node that limits the range or has pruned it causes `chain_refused`. */
-  logs(filter: Parameters<Chain['callThatLogged']>[0]): Promise<{ topics: Hex[]; data: Hex; hash: Hex }[]>
+  logs(filter: Parameters<Chain['callThatLogged']>[0]): Promise<{ topics: Hex[]; data: Hex; hash: Hex; block: bigint }[]>
   /** Returns the calldata of the first transaction that emitted a matching event in blocks `from` to `to`, or null if there is none. */
   callThatLogged(event: { address: Address; topics: (Hex | Hex[] | null)[]; from: bigint; to: bigint }): Promise<Hex | null>
   /** Returns the block gas limit, and the time of Glamsterdam if a node names one (EIP-7910). It may be a few minutes old. */

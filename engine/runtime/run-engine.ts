@@ -5,6 +5,7 @@ import type { RuntimeDeps } from './deps'
 import { watchDestinations } from './destinations'
 import { startDispatcher } from './dispatch/dispatcher'
 import type { DispatcherProblem } from './dispatch/problems'
+import { startCallScan } from './fence/scan-loop'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
@@ -61,6 +62,7 @@ export async function runEngine(
   const handovers = startHandoverLoop(deps)
   const copies = startCopyLoop(deps)
   const lostPauses = startPauseAdoption(deps)
+  const callScan = startCallScan(deps)
   const recalls = startRecallLoop(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
@@ -97,6 +99,7 @@ export async function runEngine(
         copies.stop(),
         lostPauses.stop(),
         recalls.stop(),
+        callScan.stop(),
         dispatcher.stop(),
       ])
       await watchers.stop()

@@ -13,7 +13,9 @@ const createLogReader = (settings: ChainSettings, rpc: PublicClient): Pick<Chain
     try {
       const filter = { address, topics, fromBlock: numberToHex(from), toBlock: numberToHex(to) }
       const logs = await rpc.request({ method: 'eth_getLogs', params: [filter] })
-      return logs.flatMap(({ topics, data, transactionHash: hash, removed }) => (hash && !removed ? [{ topics, data, hash }] : []))
+      return logs.flatMap(({ topics, data, transactionHash: hash, blockNumber, removed }) =>
+        hash && !removed ? [{ topics, data, hash, block: BigInt(blockNumber ?? to) }] : [],
+      )
     } catch (error) {
       throw toChainFault(settings, error)
     }

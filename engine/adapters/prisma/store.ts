@@ -7,8 +7,10 @@ import { type DatabaseProblem, openHealthCheck } from './health-check'
 import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
+import { createFenceStore, type FenceStore } from './recovery/fence-store'
 import { createPaydayStore, type PaydayStore } from './recovery/payday-store'
 import { createRecallStore, type RecallStore } from './recovery/recall-store'
+import { createScanStore, type ScanStore } from './recovery/scan-store'
 import { toHex } from './rows'
 import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
 import { openSql } from './sql'
@@ -48,8 +50,10 @@ export type { Claims } from './queries/claim-runs'
 export type { CommitteeMember } from './queries/committee-members'
 export type { SourceCheck } from './queries/source-checks'
 export type * from './queries/start-runs'
+export type { FenceSummary } from './recovery/fence-store'
 export type { PaydayCheck, Paydays } from './recovery/payday-store'
 export type { DueRecall, RecoveredCall } from './recovery/recall-store'
+export type { CallScan } from './recovery/scan-store'
 export type * from './stores/alert-store'
 export type { ApproverKeyRecord } from './stores/approver-key-store'
 export type * from './stores/budget-store'
@@ -87,6 +91,8 @@ export interface Store
     ChainTriggerStore,
     RecoveredStateStore,
     RecallStore,
+    FenceStore,
+    ScanStore,
     RelayStore,
     SecretStore,
     RetentionStore,
@@ -170,6 +176,8 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createChainTriggerStore(db),
     ...createRecoveredStateStore(db),
     ...createRecallStore(db),
+    ...createFenceStore(db),
+    ...createScanStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),

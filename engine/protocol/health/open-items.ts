@@ -13,3 +13,6 @@ export const describeOpenItems = (count: number): string =>
 
 /** The key of the open item that tells senders to repeat their messages. */
 export const MESSAGES_LOST = 'messages_lost'
+
+/** The key of the open item that holds a deployment’s calls. */
+export const FENCE_KEY = 'fence'

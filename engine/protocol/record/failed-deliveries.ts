@@ -17,6 +17,7 @@ export const isSlotTaken = (failure: { code?: string | undefined } | undefined):
 const PERMANENT_FAILURES = new Set([
   'attestation_shortfall',
   ...SLOT_TAKEN_CODES,
+  'call_repeats',
   ...['feed_moved', 'group_frozen', 'set_expired'],
   ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])

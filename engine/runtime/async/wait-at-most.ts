@@ -5,3 +5,10 @@ export function waitAtMost<Result>(clock: Clock, ms: number, work: Promise<Resul
   const until = Promise.allSettled([work]).then(() => {})
   return Promise.race([work, clock.sleep(ms, { until }).then(() => undefined)])
 }
+
+/** Waits for `work` until `signal` is aborted, so that a slow node does not delay a shutdown. */
+export const untilAborted = (signal: AbortSignal, work: Promise<void>): Promise<unknown> =>
+  new Promise((resolve, reject) => {
+    signal.addEventListener('abort', resolve)
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', resolve))
+  })

@@ -2,6 +2,7 @@
 // Members then accept only the state that this run has left, and a quorum must have signed that state.
 
 import { decodeFunctionData, getAbiItem, type Hex, isHash, toFunctionSelector } from 'viem'
+import { Fault } from '../../../bricks/kit'
 import { anchorAbi } from '../../contracts/abi.gen'
 import type { RunChange } from '../../interfaces'
 import { effectRowsOf } from '../../protocol/attest/after-write'
@@ -44,6 +45,12 @@ export async function completeStateProof(deps: RuntimeDeps, loaded: PreparedRun,
   })
   if (responses.results.length < q) throw stateUnavailableFault(responses, n, `signed the state of run ${run}, whose report was delivered`)
   return responses.results.flat()
+}
+
+/** For `catch`: returns null for a fault, and rethrows any other error. */
+export function nullIfFault(error: unknown): null {
+  if (error instanceof Fault) return null
+  throw error
 }
 
 const UNSIGNED = 'Too few members signed this run, although someone else has delivered one of its reports.'

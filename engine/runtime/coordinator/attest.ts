@@ -39,6 +39,7 @@ import {
 } from './ask-members'
 import { effectsOf } from './effect'
 import { recordEquivocation } from './equivocation'
+import { cancelHeldRun } from './hold-calls'
 import { cancelLateMessage, recordFeedMessages } from './late-message'
 import { addressTask, memberTask } from './member-task'
 import { whyExpiredInOutage } from './outage'
@@ -66,6 +67,8 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
     isFresh ? [] : deps.store.attestations(run.id),
   ])
   if (await cancelLateMessage(deps, loaded, outcome)) return null
+  // Members may have signed a run that is resumed, so its calls are only held when they are sent.
+  if (isFresh && (await cancelHeldRun(deps, loaded, outcome))) return null
   const signed = new Set(stored.map(({ worker }) => worker))
   const responses = askMembers(
     committee.members.filter(({ address }) => !signed.has(address)),

@@ -2,6 +2,7 @@ import type { RunRecord } from '../../interfaces'
 import { isKeptBy, isPausing } from '../../protocol/deploy/transfer'
 import { hasOnlyEffectsLeft, RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
+import { findFenceWait } from '../fence/check-calls'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
@@ -61,6 +62,11 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   const overspent = status === 'due' && !isQueued ? await findBudgetSkipReason(deps, loaded) : undefined
   if (overspent) {
     await endRun(deps, loaded.run, 'skipped', overspent)
+    return null
+  }
+  const awaited = status === 'due' && !isQueued ? await findFenceWait(deps, loaded) : undefined
+  if (awaited) {
+    await postpone(deps, loaded, { awaited })
     return null
   }
   const prepared = status === 'due' ? await prepare(deps, loaded) : loaded

@@ -10,7 +10,7 @@ import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
-import { lostRetryExpiryMs } from '../relayer/written-before-restore'
+import { findCallHolds } from '../fence/check-calls'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { hasNewerCall, originOfCall } from '../runs/call-origin'
@@ -20,7 +20,7 @@ import { outcomeOf } from '../runs/outcome'
 import { failureOf, isComplete, loadSlotResults, pollIntervalMs, type SlotResult } from '../runs/results/slot-results'
 import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
-import { adoptDeliveries, hasQuorum } from './adopt-delivery'
+import { adoptDeliveries, hasQuorum, nullIfFault } from './adopt-delivery'
 import { MAX_SLEEP_MS } from './effect'
 
 /** A chain that has not made a report’s expiry final after this long is no longer asked. Later runs still check it. */
@@ -32,7 +32,7 @@ const ADOPTION_RETRY_MS = 60_000
 /** A whole queue of calls may be waiting for their receiver, so each is checked after this fraction of its age. */
 const QUEUED_BACKOFF = 32
 /** The failures that do not depend on the receiver, so that a simulation says nothing about them. */
-const UNSENDABLE = new Set([...SLOT_TAKEN_CODES, 'attestation_shortfall', 'call_not_repeated'])
+const UNSENDABLE = new Set([...SLOT_TAKEN_CODES, 'attestation_shortfall', 'call_not_repeated', 'call_repeats'])
 
 /**
  * Follows the undelivered reports of a run that has ended. It reopens the run if someone else has delivered one, or if one can be retried.
@@ -46,7 +46,7 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   const outcome = await outcomeOf(deps, loaded)
   const undelivered = (await loadSlotResults(deps, run.id, outcome.reports)).filter((slot) => !isComplete(slot))
   // This is read first. If a report has expired in a final block, the check below sees every delivery that can ever happen.
-  const expiries = await Promise.all(undelivered.map((slot) => checkExpiry(deps, loaded, slot)))
+  const deliverable = await Promise.all(undelivered.map((slot) => isDeliverable(deps, loaded, slot)))
   const { events, isWaiting, isIncomplete } = await checkUndelivered(deps, loaded, undelivered)
   const nowMs = deps.clock.nowMs()
   if (events.length > 0) {
@@ -60,36 +60,24 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
     return nowMs
   }
   const delays = undelivered.flatMap((slot, at) => {
-    const { isOpen = false, expiryMs = 0 } = expiries[at] ?? {}
-    if (!(isOpen || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
+    const expiryMs = Number(slot.report.report.validUntil)
+    if (!(deliverable[at] || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
     // A report that only someone else would send is checked with backoff, because a busy deployment may have thousands of them.
-    const ageMs = nowMs - (Number(slot.report.report.validUntil) - loaded.terms.validityMs)
+    const ageMs = nowMs - (expiryMs - loaded.terms.validityMs)
     return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)
   })
   return delays.length > 0 ? nowMs + Math.ceil(Math.min(...delays, MAX_SLEEP_MS)) : null
 }
 
-function nullIfFault(error: unknown): null {
-  if (error instanceof Fault) return null
-  throw error
-}
-
-/** Returns whether a report can still be delivered, and until when. A retry of it that a restore has lost counts too. */
-async function checkExpiry(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult): Promise<{ isOpen: boolean; expiryMs: number }> {
-  const { run } = loaded
+/** Whether a report can still be delivered. */
+async function isDeliverable(deps: RuntimeDeps, { run }: PreparedRun, { report }: SlotResult): Promise<boolean> {
   const reader = targetReaderOf(deps, report.chain)
-  const delivery = deliveryOf(report, run.prepared)
-  const expiryMs = Math.max(delivery.validUntilMs, (await lostRetryExpiryMs(deps, loaded, report)) ?? 0)
-  if (!reader) return { isOpen: false, expiryMs }
-  const until = (timeMs: number) => ({
-    ...delivery,
-    validUntilMs: timeMs + (deps.chains.get(report.chain)?.settings.local ? 0 : MAX_NODE_LAG_MS),
-  })
+  if (!reader) return false
+  const signed = deliveryOf(report, run.prepared)
+  const delivery = { ...signed, validUntilMs: signed.validUntilMs + (deps.chains.get(report.chain)?.settings.local ? 0 : MAX_NODE_LAG_MS) }
   // A call can only be signed again once a block shows its expiry, which a chain that mines on demand must be made to do.
-  const own = until(delivery.validUntilMs)
-  const checks = [delivery.isFeed ? reader.hasExpired(own) : destinationOf(report.chain).confirmExpiry(deps, run.id, own)]
-  if (expiryMs > delivery.validUntilMs) checks.push(reader.hasExpired(until(expiryMs)))
-  return { isOpen: (await Promise.all(checks.map((check) => check.catch(() => false)))).includes(false), expiryMs }
+  const hasExpired = delivery.isFeed ? reader.hasExpired(delivery) : destinationOf(report.chain).confirmExpiry(deps, run.id, delivery)
+  return !(await hasExpired.catch(() => false))
 }
 
 /** What the chain says about a run’s undelivered reports. */
@@ -139,8 +127,8 @@ async function relayedEventOf(deps: RuntimeDeps, loaded: PreparedRun, delivered:
 }
 
 /**
- * Decides whether the engine sends a reverted call again. It does so for a call that the anchor stores for redelivery, and for one that
- * later runs wait for. Any other call is left to the owner, because a later run may do the same work.
+ * Decides whether the engine sends a reverted call again. It does so for a call that the anchor stores for redelivery, for one that the
+ * fence has held, and for one that later runs wait for. Any other call is left to the owner, because a later run may do the same work.
  */
 async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult): Promise<'now' | 'later' | 'never'> {
   const { report } = slot
@@ -149,12 +137,17 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   if (!retries || !failure || UNSENDABLE.has(failure.code) || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
   // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
   if (failure.revert?.kind === 'out_of_gas' && (failure.sent || (await retries.isKept(deps, report)))) return 'never'
-  if ((await loadStateUse(deps, loaded, await outcomeOf(deps, loaded))) !== 'reserved')
-    if (!(await retries.isKept(deps, report)) || (await isSuperseded(deps, loaded, report.slot))) return 'never'
+  const outcome = await outcomeOf(deps, loaded)
+  if ((await loadStateUse(deps, loaded, outcome)) !== 'reserved')
+    if (!(failure.code === 'calls_held' || (await retries.isKept(deps, report))) || (await isSuperseded(deps, loaded, report.slot)))
+      return 'never'
   const [deployment, events] = await Promise.all([deps.store.deployment(loaded.deployment.id), deps.store.events(loaded.run.id, 0)])
   if (deployment?.version !== loaded.run.version || deployment.status === 'closed') return 'never'
   if ((await deps.store.itemState(loaded.run.id, report.slot))?.closedAs === 'dismissed') return 'never'
   if (deployment.status !== 'running' || isBackingOff(deps, slot, events) || (await findBudgetSkipReason(deps, loaded))) return 'later'
+  // A simulation would show the signatures to an RPC node. A repeat is reopened, so that its item says what it repeats.
+  const hold = (await findCallHolds(deps, loaded, outcome.reports)).get(report.slot)
+  if (hold) return hold.code === 'calls_held' ? 'later' : 'now'
   return (await retries.wouldSucceed(deps, loaded, report)) ? 'now' : 'later'
 }
 

@@ -5,13 +5,13 @@ import { Fault } from '../../../bricks/kit'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { encodeSettle } from '../../protocol/settle/encode'
 import { chainOf } from '../deps'
+import { scanCalls } from '../fence/scan-loop'
 import { drawnRun } from '../member/drive.fixture'
 import { outcomeOf } from '../runs/outcome'
 import { feedGraph } from '../testing/installation.fixture'
 import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
 import { chainKeys } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
-import { resumeSettling } from '../tx-monitor/reorg'
 import { openHome } from '../use-cases/recovery/installations.fixture'
 import { CHAIN, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
 import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
@@ -64,7 +64,7 @@ test('after a restore, an item closes if a lost version has paid it in another s
 
   const restored = await openHome(coordinator, OPERATORS, installation.owner, backup)
   const again = await openQueue(restored, rowGraph(pay), {}, queue.id)
-  await resumeSettling(restored.deps).then(again.finish)
+  await scanCalls(restored.deps).then(again.finish)
   expect([await queue.paid(), await openItems(again, restored)]).toEqual([[[7], [7]], []])
   await restored.close()
 })

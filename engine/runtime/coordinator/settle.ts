@@ -3,6 +3,7 @@ import type { Attestation, Outcome } from '../../protocol/attest/attestation'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
+import { findCallHolds } from '../fence/check-calls'
 import { unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled } from '../runs/finish'
@@ -15,6 +16,7 @@ import { failureOf, loadSlotResults, pollIntervalMs, type SlotResult } from '../
 import { loadReviewedSlots } from '../runs/safe/review-batches'
 import { loadStateUse, statesOf } from '../runs/state'
 import { checkUndelivered } from './follow-reports'
+import { withoutHeldCalls } from './hold-calls'
 import { reportTimesOf } from './queued-start'
 
 /**
@@ -49,7 +51,8 @@ export async function settleAttested(
     !isSimple ||
     batchOf(report) ||
     isNextRunWaiting ||
-    (await loadStateUse(deps, loaded, outcome)) === 'reserved'
+    (await loadStateUse(deps, loaded, outcome)) === 'reserved' ||
+    (await findCallHolds(deps, loaded, outcome.reports)).size > 0
   ) {
     const isStored = await advanceRun(deps, { ...transition, run: run.id })
     return isStored ? { ...loaded, run: { ...run, status: 'settling', waitsFor: null, letsNextStart }, attestations } : null
@@ -66,7 +69,12 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   const { id } = loaded.run
   const [outcome, attestations] = await Promise.all([outcomeOf(deps, loaded), loaded.attestations ?? deps.store.attestations(id)])
   const before = await loadReviewedSlots(deps, loaded, outcome.reports, 'unsent')
-  const unsent = before.filter(({ state }) => state === 'unsent')
+  const unsent = await withoutHeldCalls(
+    deps,
+    loaded,
+    outcome,
+    before.filter(({ state }) => state === 'unsent'),
+  )
   const deliver = (chain: string) => {
     const slots = unsent.filter(({ report }) => report.chain === chain)
     return destinationOf(chain).deliver(deps, loaded, slots, attestations)

@@ -42,9 +42,9 @@ export const evmDestination: Destination = {
     let hasProgressed = false
     for (const { report, settlement } of slots) {
       try {
-        const written = await findWriteBeforeRestore(deps, loaded, report)
-        if (written) {
-          const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, ...written }
+        const hash = await findWriteBeforeRestore(deps, loaded, report)
+        if (hash) {
+          const data = { slot: report.slot, chain: report.chain, receiver: report.receiver, hash }
           await advanceRun(deps, { run: id, from: ['settling'], events: [{ type: 'settlement.skipped', data }] })
         } else await submitReport(deps, loaded, report, attestations, { earlier: settlement })
         hasProgressed = true

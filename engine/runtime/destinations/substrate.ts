@@ -6,8 +6,8 @@ import { expiresOnTime } from '../../protocol/polkadot/late-calls'
 import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
-import { findFirstDelivery, findLostRetry, UNKNOWN_RETRY } from '../relayer/lost-deliveries'
-import { lostRetryExpiryMs, unrecordedSinceMs } from '../relayer/written-before-restore'
+import { findFirstDelivery } from '../relayer/lost-deliveries'
+import { unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf } from '../runs/delivered'
 import { joinSentences } from '../runs/finish'
@@ -50,7 +50,7 @@ export const substrateDestination: Destination = {
     if (missing) return waitFor(unknownChainFault(missing.report.chain))
     const first = slots[0] ? await findFirstDelivery(deps, loaded, slots[0].report).catch((error: unknown) => Fault.from(error)) : null
     if (first instanceof Fault) return waitFor(first)
-    const events = slots.flatMap((slot) => unsentEventOf(deps, loaded, slot, first === 'unknown' ? first : first !== null) ?? [])
+    const events = slots.flatMap((slot) => unsentEventOf(deps, loaded, slot, first !== null) ?? [])
     if (events.length > 0) await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
     const reports = slots.map(({ report }) => report).filter(({ slot }) => !events.some(({ data }) => data.slot === slot))
     await deps.store.queueSettlements(
@@ -71,8 +71,7 @@ export const substrateDestination: Destination = {
       if (isLeftOut) return null
       return needsComparison(loaded, report) ? confirmDelivery(deps, loaded, report) : { hash: '' }
     }
-    const retry = (await lostRetryExpiryMs(deps, loaded, report)) === null ? null : await findLostRetry(deps, loaded, report, report.report)
-    return retry && retry !== 'unknown' ? { hash: '' } : null
+    return null
   },
 
   async confirmExpiry(deps, run, delivery) {
@@ -87,11 +86,11 @@ export const substrateDestination: Destination = {
 }
 
 /** Returns the event of a report that must not be sent. `wasDelivered` says whether the chain delivered its run before a restore. */
-function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean | 'unknown') {
+function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean) {
   const { slot, chain, receiver, payload } = result.report
-  if (wasDelivered === true && !readCallPayload(payload)?.onBehalfOf)
+  if (wasDelivered && !readCallPayload(payload)?.onBehalfOf)
     return { type: 'settlement.skipped', data: { slot, chain, receiver, hash: '', isRelayed: true } } as const
-  const data = wasDelivered === 'unknown' ? { slot, chain, receiver, ...UNKNOWN_RETRY } : refusalOf(deps, loaded, result, wasDelivered)
+  const data = refusalOf(deps, loaded, result, wasDelivered)
   return data && ({ type: 'settlement.failed', data } as const)
 }
 

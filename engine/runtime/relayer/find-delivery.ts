@@ -1,12 +1,10 @@
 import { readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
-import { findDeliveryHash, isDeliveredBy, type RunRef } from '../runs/evm-delivery'
+import { findDeliveryHash, isDeliveredBy } from '../runs/evm-delivery'
 import type { PreparedRun } from '../runs/load'
 import { confirmDelivery, type FoundDelivery, needsComparison } from '../runs/results/confirm-delivery'
 import type { SlotResult } from '../runs/results/slot-results'
-import { findLostRetry } from './lost-deliveries'
-import { isRetryDelivered, lostRetryExpiryMs } from './written-before-restore'
 
 /** Implements `Destination.findDelivery` for EVM chains. */
 export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult): Promise<FoundDelivery | null> {
@@ -17,14 +15,7 @@ export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, resul
   const final = await chain.final()
   const runRef = { deployment: run.deploymentId, run: run.id }
   const isDelivered = await isDeliveredBy(chain, runRef, delivery, final)
-  if (!isDelivered && !delivery.isFeed) {
-    const validUntilMs = await lostRetryExpiryMs(deps, loaded, report)
-    if (validUntilMs === null) return null
-    const isFinal = (retry: RunRef, slot = report.slot) => isDeliveredBy(chain, retry, { ...delivery, slot, validUntilMs }, final)
-    if (await isRetryDelivered(runRef, report, isFinal)) return { hash: '' }
-    const retry = await findLostRetry(deps, loaded, report, report.report)
-    return retry && retry !== 'unknown' && (await isFinal({ ...runRef, run: retry.run }, retry.slot)) ? { hash: '' } : null
-  }
+  if (!isDelivered && !delivery.isFeed) return null
   const own = isDelivered && (await findOwnTransaction(deps, result))
   if (own) return { hash: own }
   if (isDelivered && needsComparison(loaded, report)) return confirmDelivery(deps, loaded, report)

@@ -11,12 +11,10 @@ const RANGE_DIVISOR = 5n
 const MAX_REQUESTS = 500n
 export const RATE_LIMITED = /rate.?limit|too many requests|\b429\b/i
 
-interface DeliveryQuery {
+interface DeliveryFilter {
   anchor: Hex
-  deployment: Hex
+  deployment: Hex | Hex[]
   runs?: Hex[]
-  fromMs: number
-  toMs?: number
 }
 
 /**
@@ -25,21 +23,30 @@ interface DeliveryQuery {
  */
 export async function searchDeliveries(
   chain: Chain,
-  { anchor, deployment, runs, fromMs, toMs }: DeliveryQuery,
-  isLast: (event: DeliveryEvent) => boolean = () => false,
+  { fromMs, toMs, ...filter }: DeliveryFilter & { fromMs: number; toMs?: number },
+  isLast?: (event: DeliveryEvent) => boolean,
 ) {
   const head = await chain.head()
   const first = await firstBlockSince(chain, fromMs, head.number)
   const last = toMs === undefined || toMs >= head.timeMs ? head.number : await firstBlockSince(chain, toMs, head.number)
   if (first === null || last === null) return null
+  return listDeliveries(chain, { ...filter, from: first, to: last }, isLast)
+}
+
+/** Does the same for a range of blocks. */
+export async function listDeliveries(
+  chain: Chain,
+  { anchor, deployment, runs, from: first, to: last }: DeliveryFilter & { from: bigint; to: bigint },
+  isLast: (event: DeliveryEvent) => boolean = () => false,
+) {
   const topics = [DELIVERY_SELECTORS, deployment, ...(runs ? [runs] : [])]
-  const events: (DeliveryEvent & { hash: Hex })[] = []
+  const events: (DeliveryEvent & { hash: Hex; block: bigint })[] = []
   for (let [from, range] = [first, FIRST_RANGE]; from <= last; ) {
     const to = from + range - 1n < last ? from + range - 1n : last
     try {
       for (const log of await chain.logs({ address: anchor, topics, from, to })) {
         const event = readDeliveryEvent(log)
-        if (event) events.push({ ...event, hash: log.hash })
+        if (event) events.push({ ...event, hash: log.hash, block: log.block })
       }
       if (events.some(isLast)) break
       from = to + 1n
@@ -58,10 +65,11 @@ export async function searchDeliveries(
 }
 
 /** Finds the first block at or after `timeMs` by binary search, up to `head`. Returns null if the node has pruned blocks that may be later. */
-async function firstBlockSince(chain: Chain, timeMs: number, head: bigint): Promise<bigint | null> {
+export async function firstBlockSince(chain: Chain, timeMs: number, head: bigint): Promise<bigint | null> {
   let [low, high, isPruned] = [0n, head, false]
-  while (low < high) {
-    const middle = (low + high) / 2n
+  // The block is usually recent, so the first steps back from the head are short.
+  for (let step = 4n; low < high; step *= 4n) {
+    const middle = 2n * step < high - low ? high - step : (low + high) / 2n
     const block = await chain.block(middle).catch((error: unknown) => {
       if (isPrunedHistoryError(Fault.from(error))) return null
       throw error

@@ -7,17 +7,15 @@ import { sightingSchema } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
-import { isRetry, retryKey } from '../../protocol/attest/retry'
 import { attemptKeys } from '../../protocol/chain-watch/event-retry'
 import { runIdOf } from '../../protocol/observe/witness'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { DeliveryEvent } from '../../protocol/settle/delivery-event'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { deliveryOf } from '../runs/delivered'
-import { isDeliveredOnEvm, type RunRef } from '../runs/evm-delivery'
-import { loadVersion, type PreparedRun } from '../runs/load'
+import type { PreparedRun } from '../runs/load'
 import { DeliveryReverts } from './check-delivery'
-import { findFirstDelivery, MAX_RETRY_DEPTH, UNKNOWN_RETRY } from './lost-deliveries'
+import { findFirstDelivery } from './lost-deliveries'
 import { writesMovableFeed } from './movable-feed'
 import { RESTORE_SKEW_MS } from './restore-skew'
 import { searchDeliveries } from './search-deliveries'
@@ -33,60 +31,12 @@ export function unrecordedSinceMs({ input, dueMs }: Pick<RunRecord, 'input' | 'd
   return starts.length === 0 ? null : Math.max(triggerMs, Math.min(...starts)) - RESTORE_SKEW_MS
 }
 
-/** Returns the ids under which a run’s work may have been done before a restore: its own, and those of the other attempts at its event. */
-function possibleRunIds({ gaps }: RuntimeDeps, run: RunRecord): Hex[] {
-  if (!sightingSchema.safeParse(run.input).success || unrecordedSinceMs(run, gaps) === null) return [run.id]
-  return attemptKeys(run.triggerKey, MAX_RETRY_DEPTH).map((key) => runIdOf(run.deploymentId, key))
-}
+/** A call or an event is rarely retried more than once, so the search for its retries ends after this many. */
+export const MAX_RETRY_DEPTH = 3
 
-/** Whether `isDelivered` holds for a retry of a run’s call. A retry’s id follows from its call. */
-export async function isRetryDelivered({ deployment, run }: RunRef, report: SlotReport, isDelivered: (retry: RunRef) => Promise<boolean>) {
-  for (let [id, depth] = [run, 0]; depth < MAX_RETRY_DEPTH; depth++) {
-    id = runIdOf(deployment, retryKey({ run: id, slot: report.slot }))
-    if (await isDelivered({ deployment, run: id })) return true
-  }
-  return false
-}
-
-/**
- * The owner may have had an open call signed again just before the last restore, which has lost that retry. Returns when such a retry
- * expires, or null if the report is not an open call, or nothing was restored.
- */
-export async function lostRetryExpiryMs(deps: RuntimeDeps, { run, terms }: PreparedRun, report: SlotReport) {
-  const gap = deps.gaps?.at(-1)
-  if (!gap) return null
-  const item = await deps.store.itemState(run.id, report.slot)
-  if (item?.closedAs !== null || !item.canRetry) return null
-  // The newest version signs a retry.
-  const deployment = await deps.store.deployment(run.deploymentId)
-  const newest = await loadVersion(deps, run.deploymentId, deployment?.version ?? run.version)
-  return gap.toMs + Math.max(terms.validityMs, newest.terms.validityMs)
-}
-
-/**
- * Finds a delivery that a restore has lost the record of, and that the anchor would not recognise: this run’s write to a v2 feed, a retry
- * of its call, or the write of another attempt at its event.
- */
-export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport) {
-  const { run } = loaded
-  const delivery = deliveryOf(report, run.prepared)
-  if (delivery.isFeed) {
-    const hash = await findFeedWrite(deps, loaded, report)
-    return hash && { hash }
-  }
-  // A message or a retry can come again at any time after the restore, under the same id.
-  if (!deps.gaps?.length || (run.turn === null && unrecordedSinceMs(run, deps.gaps) === null)) return null
-  const isDelivered = (retry: RunRef) => isDeliveredOnEvm(chainOf(deps, report.chain), retry, delivery)
-  for (const id of possibleRunIds(deps, run)) {
-    const attempt = { deployment: run.deploymentId, run: id }
-    if ((id !== run.id && (await isDelivered(attempt))) || (await isRetryDelivered(attempt, report, isDelivered)))
-      return { hash: '', isRelayed: true as const }
-  }
-  const first = isRetry(run) ? await findFirstDelivery(deps, loaded, report) : null
-  if (first === 'unknown')
-    throw new DeliveryReverts({ slot: report.slot, chain: report.chain, receiver: report.receiver, ...UNKNOWN_RETRY })
-  // The anchor itself ignores a second report in the same slot.
-  return first && (first.run !== run.id || first.slot !== report.slot) ? { hash: '', isRelayed: true as const } : null
+/** Returns the ids under which a run’s work may have been done: its own, and those of the other attempts at its event. */
+export function attemptIdsOf({ id, deploymentId, input, triggerKey }: RunRecord): Hex[] {
+  return sightingSchema.safeParse(input).success ? attemptKeys(triggerKey, MAX_RETRY_DEPTH).map((key) => runIdOf(deploymentId, key)) : [id]
 }
 
 /**
@@ -95,8 +45,9 @@ export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: Prepared
  * @throws {DeliveryReverts} with the code `feed_history_missing` if no node can search that far.
  * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
  */
-async function findFeedWrite(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport): Promise<Hex | null> {
+export async function findWriteBeforeRestore(deps: RuntimeDeps, loaded: PreparedRun, report: SlotReport): Promise<Hex | null> {
   const { run, bundle } = loaded
+  if (!deliveryOf(report, run.prepared).isFeed) return null
   // A message that its sender repeats is due when it arrives again, which is after its first run.
   const trigger = deps.gaps?.length && run.turn !== null ? triggerOf(bundle.content, deps.catalogue) : null
   const fromMs = unrecordedSinceMs(trigger?.delivery ? { input: run.input, dueMs: sentMsOf(trigger, run) } : run, deps.gaps)
@@ -104,9 +55,9 @@ async function findFeedWrite(deps: RuntimeDeps, loaded: PreparedRun, report: Slo
   const chain = chainOf(deps, report.chain)
   if (!(await writesMovableFeed(chain, run.prepared, report))) return null
   const first = trigger?.delivery ? await findFirstDelivery(deps, loaded, report) : null
-  if (first !== 'unknown' && first?.hash) return first.hash
+  if (first?.hash) return first.hash
   if (fromMs === null) return null
-  const query = { anchor: report.anchor, deployment: run.deploymentId, runs: possibleRunIds(deps, run), fromMs }
+  const query = { anchor: report.anchor, deployment: run.deploymentId, runs: attemptIdsOf(run), fromMs }
   const isWrite = ({ delivered, receiver }: DeliveryEvent) => delivered && receiver === report.receiver
   const events = await searchDeliveries(chain, query, isWrite)
   if (!events) throw cannotSearch(chain, report, fromMs)

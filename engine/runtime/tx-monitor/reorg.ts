@@ -128,19 +128,7 @@ async function reopenSettlement(deps: RuntimeDeps, { run, slot, txHash, blockNum
   })
 }
 
-/** The chains whose open calls an engine has requeued. */
-const checkedChains = new WeakMap<RuntimeDeps, ReadonlySet<string>>()
-
-/**
- * Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. After a restore, it also
- * requeues the backup’s open calls, once for each engine and chain, because the original installation may have signed them again and
- * delivered them.
- */
+/** Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. */
 export async function resumeSettling(deps: RuntimeDeps): Promise<void> {
-  const gap = deps.gaps?.at(-1)
-  const chains = [...deps.chains.keys(), ...deps.substrateChains.keys()]
-  const unchecked = chains.filter((chain) => !checkedChains.get(deps)?.has(chain))
-  if (gap && unchecked.length > 0) await deps.store.wakeOpenCalls(unchecked, gap.toMs, deps.clock.nowMs())
-  checkedChains.set(deps, new Set(chains))
   await deps.store.wakeSettling(deps.clock.nowMs())
 }

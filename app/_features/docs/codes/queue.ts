@@ -23,6 +23,18 @@ export const queueCodes: CodeGroup = {
         'The run for a message or a chain event could not start for 7 days, after which workers no longer accept it. The deployment’s page lists it as an open item, which the owner must resolve.',
       remedy: 'Fix what the run was waiting for, and ask the sender to send the content again as a new message.',
     },
+    calls_held: {
+      title: 'The deployment’s calls are on hold',
+      cause:
+        'The chain shows calls of this deployment that the installation has no record of, or its history cannot be searched after a restore. The next call could repeat one of them. Feeds are still written.',
+      remedy: 'Stop any other copy of the installation. Then choose Resume calls on the open item, which first shows the next call.',
+    },
+    call_repeats: {
+      title: 'The call seems to repeat an earlier one',
+      cause:
+        'The chain shows the same call from before a restore, or from another copy of the installation, so it was not made again. The workflow counts it as made.',
+      remedy: 'Check the receiver. If the work is done, dismiss the item. Otherwise, have it submitted as new work.',
+    },
     message_late: {
       title: 'The message arrived after a newer one',
       cause:

@@ -49,10 +49,12 @@ export async function deleteRuns(tx: Transaction, beforeMs: number, nowMs: numbe
 
 /**
  * Keeps the ids of runs that a message or a chain started, because the same trigger can arrive at any later time. It locks their
- * deployments as `create_run` does, so that a concurrent repeat finds either the run or its id.
+ * deployments as `create_run` does, so that a concurrent repeat finds either the run or its id. It also keeps the ids of runs that
+ * the search for unknown calls has not passed.
  */
 const keepUndatedIds = (tx: Transaction, ids: readonly string[]) => tx.$executeRaw`
-  with undated as (select id, deployment_id from run where id = any(${ids}) and not is_dated_trigger(trigger_key, due_ms)),
+  with undated as (select id, deployment_id from run r where id = any(${ids}) and (not is_dated_trigger(trigger_key, due_ms)
+      or exists (select from call_scan s where s.deployment_id = r.deployment_id and s.version >= r.version and s.time_ms < r.ended_ms + 60000))),
     locked as materialized (select id from deployment where id in (select deployment_id from undated) order by id collate "C" for no key update)
   insert into deleted_run select id from undated where deployment_id in (select id from locked) on conflict do nothing`
 

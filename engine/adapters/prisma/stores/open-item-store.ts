@@ -1,11 +1,11 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import { OPEN_ITEMS_SUBJECT } from '../../../protocol/health/open-items'
+import { FENCE_KEY, OPEN_ITEMS_SUBJECT } from '../../../protocol/health/open-items'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
 /** One open item, or all that a list has shown: the `total` items that opened until `openedUntilMs`. */
-export type OpenItemSelection = { runId: string; slot: number } | { openedUntilMs: number; total: number }
+export type OpenItemSelection = { runId: string; slot: number; resume?: true | undefined } | { openedUntilMs: number; total: number }
 
 /** Closes open items for their owner, and finds those that need an alert. The run store opens and supersedes them. */
 export interface OpenItemStore {
@@ -13,12 +13,10 @@ export interface OpenItemStore {
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
   /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
-  /** Makes runs claimable whose call to one of these chains has been offered for a retry since `openedUntilMs` or earlier. */
-  wakeOpenCalls(chains: readonly string[], openedUntilMs: number, atMs: number): Promise<void>
 }
 
 const idsSchema = z.array(z.object({ id: hex }))
-const selectedSchema = z.tuple([z.object({ selected: z.int() })])
+const selectedSchema = z.tuple([z.object({ selected: z.int(), dismissed: z.int() })])
 
 /** Implements `OpenItemStore` in Postgres. */
 export const createOpenItemStore = (db: Database): OpenItemStore => ({
@@ -29,16 +27,17 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
       'runId' in selection
         ? [Prisma.sql`run_id = ${selection.runId} and slot = ${selection.slot}`, 1]
         : [Prisma.sql`opened_ms <= ${selection.openedUntilMs}`, selection.total]
-    const [{ selected }] = selectedSchema.parse(
+    const [{ selected, dismissed }] = selectedSchema.parse(
       await db.$queryRaw`with selected as (
-          select run_id, slot from open_item where deployment_id = ${deployment} and closed_ms is null and ${filter}
+          select run_id, slot, key from open_item where deployment_id = ${deployment} and closed_ms is null and ${filter}
           order by run_number, slot for no key update),
         dismissed as (
           update open_item set closed_ms = ${atMs}, closed_as = 'dismissed'
-          where (run_id, slot) in (select * from selected) and (select count(*) from selected) <= ${total})
-        select count(*)::int as selected from selected`,
+          where (run_id, slot) in (select run_id, slot from selected where key is distinct from ${FENCE_KEY})
+            and (select count(*) from selected) <= ${total} returning slot)
+        select count(*)::int as selected, (select count(*)::int from dismissed) as dismissed from selected`,
     )
-    return selected > total ? null : selected
+    return selected > total ? null : dismissed
   },
   async changedOpenItems() {
     // The recursion is a loose index scan: it reads one entry for each deployment, however many items that has.
@@ -52,13 +51,5 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
         join deployment d on d.id = deployment_id and d.status = 'running'
         where affected.deployment_id is null or recorded.deployment_id is null`
     return idsSchema.parse(rows).map(({ id }) => id)
-  },
-  async wakeOpenCalls(chains, openedUntilMs, atMs) {
-    // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
-    await db.$executeRaw`update run set wake_ms = ${atMs} where id = any(array(
-      select id from run where wake_ms is null and cleared_ms is null
-        and id in (select run_id from open_item
-          where closed_ms is null and can_retry and opened_ms <= ${openedUntilMs} and chain = any(${chains}::text[]))
-      order by id collate "C" for update))`
   },
 })

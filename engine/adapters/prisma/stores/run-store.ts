@@ -252,7 +252,8 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
            and prepared is not null and not starts_with(trigger_key, 'retry/') order by number desc limit 1000
          ) r where status in ('failed', 'cancelled', 'settling', 'partly_settled') and exists (select from agreement a where a.run_id = r.id)
            and (exists (select from attestation a where a.run_id = r.id and a.slot >= 0) or not exists (select from attestation a where a.run_id = r.id))
-           and (status <> 'cancelled' or not exists (select from event where run_id = r.id and type = 'run.ended' and data->>'code' = 'message_late'))
+           and (status <> 'cancelled' or not exists (select from event where run_id = r.id and type = 'run.ended'
+             and data->>'code' in ('message_late', 'calls_held', 'call_repeats')))
          order by number desc limit 1`,
         [deployment, sinceRun],
       )

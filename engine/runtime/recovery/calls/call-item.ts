@@ -4,10 +4,10 @@ import type { NewOpenItem, NewRun } from '../../../interfaces'
 import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
+import { formatCalldata } from '../../fence/describe-call'
 import { skippedRun } from '../../runs/new-run'
 import { UNPAID_REMEDY } from '../../runs/open-items'
 
-const MAX_SHOWN_WORDS = 6
 const RUN_END = {
   code: 'call_recovered',
   reason: 'The nodes signed this run before a recovery or a restore.',
@@ -43,13 +43,4 @@ function explainNoRetry({ call: { kind, chain }, isCounted }: RecoveredCall): st
   if (kind === 'after_upload') return 'The call depends on an upload that may have been lost.'
   if (kind === 'stateful' && !isCounted) return 'The workflow may not count this call as made, so another run may do the same work.'
   return familyOf(chain) === 'evm' ? undefined : 'A recovered call to a Substrate chain cannot be signed again.'
-}
-
-/** Formats calldata as its selector and its first words, with small numbers in decimal. Any other payload is shortened. */
-function formatCalldata(payload: string): string {
-  if (payload.length % 64 !== 10) return payload.length > 138 ? `${payload.slice(0, 138)}…` : payload
-  const words = (payload.slice(10).match(/.{64}/g) ?? []).map((word) =>
-    word.startsWith('0'.repeat(32)) ? BigInt(`0x${word}`).toString() : `0x${word.replace(/^0{24}/, '')}`,
-  )
-  return `${payload.slice(0, 10)}(${words.slice(0, MAX_SHOWN_WORDS).join(', ')}${words.length > MAX_SHOWN_WORDS ? ', …' : ''})`
 }

@@ -1,5 +1,6 @@
 import { mapConcurrent } from '../../async/map-concurrent'
 import { type PollLoop, startPollLoop } from '../../async/poll-loop'
+import { untilAborted } from '../../async/wait-at-most'
 import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
 import { restoredMsOf } from '../watermark'
@@ -24,13 +25,7 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
 export function startRecallLoop(deps: RuntimeDeps): PollLoop {
   const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
   return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {
-    // A node may take long to answer, and a shutdown does not wait for it.
-    await new Promise((resolve, reject) => {
-      signal.addEventListener('abort', resolve)
-      reconcileCalls(deps, signal)
-        .then(resolve, reject)
-        .finally(() => signal.removeEventListener('abort', resolve))
-    })
+    await untilAborted(signal, reconcileCalls(deps, signal))
     return INTERVAL_MS
   })
 }

@@ -2,16 +2,12 @@ import { compact } from '@polkadot-api/substrate-bindings'
 import fc from 'fast-check'
 import { bytesToHex, concatHex, numberToHex } from 'viem'
 import { expect, test } from 'vitest'
-import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { LOCAL_SUBSTRATE_CHAIN as id } from '../../../../bricks/kit/chains/chain-id'
 import { assetHub } from '../../../../bricks/kit/substrate/asset-hub.fixture'
-import { retryKey } from '../../../protocol/attest/retry'
-import { runIdOf } from '../../../protocol/observe/witness'
 import { encodeMark } from '../../../protocol/polkadot/feed-value'
-import { catalogueOf } from '../../../workflow/compile/resolve'
 import { substrateDestination } from '../../destinations/substrate'
-import { findLostRetry } from '../../relayer/lost-deliveries'
+import { scanSubstrate } from '../../fence/scan-substrate'
 import { isLost } from '../lost-call'
 import { targetReaderOf } from '../target-reader'
 import { wasMarked } from './past-marks'
@@ -54,15 +50,6 @@ test('a call that later runs hide is signed again only if past states show that 
   await expect(check([50, 100, 300], FINAL - 256)).rejects.toMatchObject({ code: 'retry_refused' })
 })
 
-test('a retry that a restore has lost is found among other deliveries', async () => {
-  const retry = { ...markOf(700), run: runIdOf(report.deployment, retryKey(report)) }
-  const find = (marks, oldest) => findLostRetry(depsOf(marks, oldest), loaded, target, report)
-  expect(await find([markOf(699), retry, markOf(701), markOf(2_000)])).toMatchObject({ run: retry.run })
-  expect(await find([markOf(699), markOf(701), markOf(2_000)])).toBeNull()
-  expect(await find([retry, markOf(701)], FINAL - 256)).toBe('unknown')
-  expect(await find([markOf(50)], FINAL - 256)).toBeNull()
-})
-
 test.each([
   [700, 0],
   [702, 1],
@@ -76,25 +63,19 @@ test.each([
 })
 
 test.each([
-  ['simulated workers', { n: 4 }, 1],
-  ['operators', { operators: [] }, 0],
-])('calls of %s that may repeat pruned ones are sent, with at most one open item', async (_, committee, count) => {
-  const [queued, items] = [[], new Map()]
-  const store = { queueSettlements: async (rows) => queued.push(...rows), recordRun: async (run) => items.set(run.run, run.openItems) }
-  const deps = {
-    ...depsOf([700, 701].map(markOf), FINAL - 256),
-    store,
-    clock: { nowMs: () => 0 },
-    log() {},
-    catalogue: catalogueOf(bricks),
+  ['an archive node', 0, 'complete', [700, 701]],
+  ['a node that has pruned them', FINAL - 256, 'unsearchable', [701]],
+])('after a restore, the runs since the backup are searched on %s', async (_, oldest, result, found) => {
+  const unknown = []
+  const store = {
+    substrateAccount: async () => ({ pure: { address: target.anchor }, collection: 7 }),
+    withoutRecordedCalls: async (_, calls) => calls,
+    retryableCalls: async () => [],
+    run: async () => null,
+    addUnknownCalls: async (_, calls) => unknown.push(...calls.map(({ runId }) => runId)),
+    moveCallScans: async () => {},
   }
-  const { version, config } = bricks.find((brick) => brick.id === 'webhook')
-  const bundle = { content: { plan: { steps: [{ part: 'trigger', brick: 'webhook', version, config: config.parse({}) }] } } }
-  const terms = { ...loaded.terms, committee, targets: { pay: [{ chain: id, contract: 'account' }] } }
-  for (const number of [700, 702]) {
-    const run = { id: runOf(number), number, turn: 'active', triggerKey: 'message', dueMs: FINAL * BLOCK_MS }
-    await substrateDestination.deliver(deps, { ...loaded, terms, bundle, run }, [{ report: { ...report, payload: '0x' } }])
-  }
-  expect(queued).toHaveLength(2)
-  expect([...items.values()].flat()).toMatchObject(Array(count).fill({ reason: expect.stringContaining('its call twice') }))
+  const deps = { ...depsOf([50, 700, 701].map(markOf), oldest), store, clock: { nowMs: () => 0 } }
+  const cursor = { chain: id, block: null, searchedMs: 0, loaded: { ...loaded, terms: { ...loaded.terms, committee: { n: 4 } } } }
+  expect([await scanSubstrate(deps, deps.chain, cursor), unknown.sort()]).toEqual([result, found.map(runOf)])
 })

@@ -1,0 +1,57 @@
+import type { Outcome } from '../../protocol/attest/attestation'
+import type { NewRunEvent } from '../../protocol/record/events'
+import { triggerItem } from '../../protocol/record/lost-work'
+import type { RuntimeDeps } from '../deps'
+import { findCallHolds, matchCalls } from '../fence/check-calls'
+import { advanceRun } from '../runs/advance'
+import { endRun } from '../runs/finish'
+import type { PreparedRun } from '../runs/load'
+import { hasOwnInput } from '../runs/open-items'
+import { policyOfRun, ruleOf } from '../runs/policy'
+import type { SlotResult } from '../runs/results/slot-results'
+import { statesOf } from '../runs/state'
+import { completeStateProof, nullIfFault } from './adopt-delivery'
+
+/**
+ * Cancels a run whose reports are all held, and returns whether it did. That happens before any report is signed, because anyone could deliver
+ * it. If the run only repeats calls, members sign its outcome, so that its state counts them as made.
+ */
+export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outcome: Outcome): Promise<boolean> {
+  const { run } = loaded
+  const holds = [...(await findCallHolds(deps, loaded, outcome.reports)).values()]
+  const first = holds.find(({ code }) => code === 'calls_held') ?? holds[0]
+  if (!first || holds.length < outcome.reports.length) return false
+  const isRepeat = first.code === 'call_repeats'
+  const { states } = isRepeat ? statesOf(outcome, run.prepared) : {}
+  const attestations = states ? await completeStateProof(deps, loaded, []).catch(nullIfFault) : []
+  const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
+  const items = (isRepeat || hasOwnInput(run)) && { openItems: [triggerItem(why)] }
+  const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
+  if (isEnded && isRepeat && attestations)
+    await matchCalls(
+      deps,
+      loaded,
+      holds.flatMap(({ repeated }) => repeated),
+    )
+  return true
+}
+
+/** Fails the held calls among a run’s unsent reports, and returns the others. The run’s feeds and the next run then need not wait for them. */
+export async function withoutHeldCalls(deps: RuntimeDeps, loaded: PreparedRun, { reports }: Outcome, unsent: readonly SlotResult[]) {
+  const holds = await findCallHolds(deps, loaded, unsent.length > 0 ? reports : [])
+  const events = unsent.flatMap(({ report: { slot, chain, receiver } }): NewRunEvent[] => {
+    const hold = holds.get(slot)
+    if (!hold) return []
+    const { code, message, remedy } = hold
+    return [{ type: 'settlement.failed', data: { slot, chain, receiver, sent: false, code, message, remedy } }]
+  })
+  if (events.length === 0) return unsent
+  await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
+  if (ruleOf(policyOfRun(deps.catalogue, loaded), reports).stateStoredAt === 'signed')
+    await matchCalls(
+      deps,
+      loaded,
+      unsent.flatMap(({ report }) => holds.get(report.slot)?.repeated ?? []),
+    )
+  return unsent.filter(({ report }) => !holds.has(report.slot))
+}

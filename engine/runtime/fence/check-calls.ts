@@ -1,0 +1,110 @@
+// A run meets the fence before it starts, before its reports are signed, and before they are sent.
+
+import { sightingSchema } from '../../../bricks/kit'
+import type { SlotReport } from '../../protocol/attest/attestation'
+import { isRetry } from '../../protocol/attest/retry'
+import { hasValues } from '../../protocol/deploy/act'
+import type { UnknownCall } from '../../protocol/record/fence'
+import { triggerOf } from '../../protocol/schedule/due'
+import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
+import type { RuntimeDeps } from '../deps'
+import { attemptIdsOf } from '../relayer/written-before-restore'
+import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
+import { policyOfVersion } from '../runs/policy'
+import { describeCall } from './describe-call'
+import { guardedWritesOf, isDeduplicating, retryIdsOf, workOf } from './guarded-calls'
+import { type CallFacts, type CallHold, judgeCall } from './judge-call'
+import { type Fence, invalidateFence, readFence } from './read-fence'
+import { awaitRefresh, refreshScan } from './scan-loop'
+
+/** After a restore, a run waits this long for the search, before it gives up its place and tries again later. */
+const SEARCH_WAIT_MS = 5_000
+/** A search that has outlasted the run’s observation gets this much longer. */
+const REFRESH_WAIT_MS = 500
+
+/** A retry’s own bundle has no steps. */
+const versionOf = (deps: RuntimeDeps, { run }: LoadedRun) => loadVersion(deps, run.deploymentId, run.version)
+
+/** Returns what a due run must wait for, as the end of “The run waits until …”. A workflow that also writes a feed never waits. */
+export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promise<string | undefined> {
+  const { catalogue, clock } = deps
+  const { run, terms } = loaded
+  const version = await versionOf(deps, loaded)
+  const guarded = guardedWritesOf(catalogue, version)
+  if (guarded.length === 0) return undefined
+  let fence = await readFence(deps, version)
+  // Another copy may just have done this run’s work under another id. The search runs while the members observe.
+  if (fence.state === 'searching' || (fence.state === 'down' && isDeduplicating(catalogue, version)))
+    for (const cursor of fence.cursors) void refreshScan(deps, cursor)
+  if (fence.state === 'down' || guarded.length < policyOfVersion(catalogue, version).writes.length) return undefined
+  await awaitRefresh(deps, fence.cursors, SEARCH_WAIT_MS)
+  fence = await readFence(deps, version)
+  if (fence.state === 'searching' && (run.turn !== null || clock.nowMs() < run.createdMs + terms.validityMs))
+    return 'the chain has been searched for the calls since the restored backup'
+  const isHeld = fence.state === 'up' && run.turn !== null && !(await mayHaveRunBefore(deps, loaded, fence))
+  return isHeld ? 'the owner resumes the deployment’s calls' : undefined
+}
+
+/** Whether a queued trigger is among those that led to the unknown calls. Running these again rebuilds the state, and accounts for the calls. */
+async function mayHaveRunBefore({ store, gaps }: RuntimeDeps, { run }: LoadedRun, { newestOpenMs, isSearched }: Fence): Promise<boolean> {
+  if (!isSearched || newestOpenMs === null) return false
+  if ((await store.findUnknownCalls(run.deploymentId, [run.id], '')).length > 0) return true
+  const block = sightingSchema.safeParse(run.input).data?.block
+  return block ? block.timeMs < newestOpenMs : run.createdMs < Math.min(newestOpenMs, gaps?.at(-1)?.toMs ?? 0)
+}
+
+/** A held call, with the unknown calls that it repeats. */
+type Hold = CallHold & { repeated: UnknownCall[] }
+
+/** Returns the reports that must not be made, by slot, and records the unknown calls that the others account for. It is idempotent. */
+export async function findCallHolds(deps: RuntimeDeps, loaded: LoadedRun, reports: readonly SlotReport[]): Promise<Map<number, Hold>> {
+  const { store, catalogue, clock } = deps
+  const { run } = loaded
+  const version = await versionOf(deps, loaded)
+  const guarded = guardedWritesOf(catalogue, version)
+  const calls = reports.filter((report) => guarded.some(({ node }) => node === report.node))
+  const holds = new Map<number, Hold>()
+  if (calls.length === 0) return holds
+  await awaitRefresh(deps, (await readFence(deps, version)).cursors, REFRESH_WAIT_MS)
+  for (const report of calls) {
+    const fence = await readFence(deps, version)
+    if (fence.state === 'down' && !fence.hasUnknownCalls) break
+    const { slot, chain, receiver } = report
+    const work = workOf(report)
+    const attemptIds = attemptIdsOf(run).flatMap((id) => [id, ...retryIdsOf(run.deploymentId, { run: id, slot })])
+    const summary = describeCall(version.bundle.content, catalogue, report)
+    const { hold, matches } = judgeCall({
+      ...{ fence, attemptIds, nowMs: clock.nowMs(), validityMs: version.terms.validityMs },
+      call: { run: run.id, slot, receiver, work, summary, isKeyed: isKeyed(batchOf(report)) },
+      unknown: (await store.findUnknownCalls(run.deploymentId, attemptIds, work)).filter((one) => one.chain === chain),
+      siblingSlots: calls.flatMap((other) => (other !== report && other.receiver === receiver ? other.slot : [])),
+      origin: originOf(deps, loaded),
+      repeatedBy: repeatedByOf(catalogue, version),
+    })
+    if (hold) holds.set(slot, { ...hold, repeated: matches })
+    else await matchCalls(deps, loaded, matches)
+  }
+  return holds
+}
+
+/** Records that a run accounts for unknown calls. They then hold no other run, so a repeat calls this only once its state is stored. */
+export async function matchCalls(deps: RuntimeDeps, { run }: LoadedRun, calls: readonly UnknownCall[]): Promise<void> {
+  if (calls.every(({ status }) => status === 'matched')) return
+  await deps.store.matchUnknownCalls(run.deploymentId, calls, run.id, deps.clock.nowMs())
+  invalidateFence(deps, run.deploymentId)
+}
+
+function originOf({ catalogue }: RuntimeDeps, loaded: LoadedRun): CallFacts['origin'] {
+  const { run } = loaded
+  if (run.turn !== null) return isRetry(run) ? 'retry' : 'queued'
+  return hasValues(run.act?.act) && policyOfVersion(catalogue, loaded).state === 'none' ? 'form' : 'other'
+}
+
+/** Returns what can bring a version’s lost work again under a new run id. */
+export function repeatedByOf(
+  catalogue: RuntimeDeps['catalogue'],
+  version: Pick<LoadedVersion, 'bundle' | 'terms'>,
+): CallFacts['repeatedBy'] {
+  if (isDeduplicating(catalogue, version)) return 'state'
+  return triggerOf(version.bundle.content, catalogue)?.delivery ? 'sender' : null
+}

@@ -1,0 +1,129 @@
+import { afterAll, beforeEach, expect, test, vi } from 'vitest'
+import { Fault } from '../../../bricks/kit'
+import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { openModelDatabase } from '../chaos/model/database.fixture'
+import { CHAIN, dedupe, feedWrite, LOGGING, openQueue, pay, rowGraph } from '../coordinator/queue.fixture'
+import { openQueueSuite } from '../coordinator/queue-suite.fixture'
+import { chainOf } from '../deps'
+import { openAccount } from '../relayer/open-account'
+import { feedGraph } from '../testing/installation.fixture'
+import { placeReceiver } from '../testing/receivers.fixture'
+import { secondGeneration } from '../testing/second-generation.fixture'
+import { scanCalls } from './scan-loop'
+
+const { coordinator, pass, query } = await openQueueSuite()
+const { installation, clock } = coordinator
+const { engine, owner } = installation
+const chain = chainOf(coordinator.deps, CHAIN)
+const database = await openModelDatabase(engine.settings.databaseUrl, [])
+afterAll(() => database.close().then(coordinator.close))
+beforeEach(() => pass(2_000))
+
+const wire = (from, to) => ({ from: { node: from, port: 'value' }, to: { node: to, port: 'value' } })
+const placed = (node) => ({ ...node, position: { x: 0, y: 0 } })
+
+/** Deploys a workflow that calls one receiver. `restore` takes the database back to `backUp`, and returns the new engine’s queue. */
+async function deploy(graph, targets = {}) {
+  const { address } = await placeReceiver(installation, LOGGING)
+  const terms = { ...secondGeneration(), targets: { out: [{ chain: CHAIN, contract: address }], ...targets } }
+  const queue = await openQueue(coordinator, graph, terms)
+  const items = () => database.openItems(queue.id)
+  let fromMs = 0
+  return {
+    ...queue,
+    items,
+    paid: () => queue.paid(address),
+    resume: ({ run }) => engine.dismissOpenItems(owner.key, queue.id, { runId: run, slot: -1, resume: true }),
+    async backUp() {
+      fromMs = clock.nowMs()
+      await database.backUp()
+    },
+    async restore({ isRecorded = true } = {}) {
+      await database.restore()
+      await pass(2_000)
+      const gaps = isRecorded ? [{ fromMs, toMs: clock.nowMs(), terms: {} }] : []
+      const deps = { ...coordinator.deps, gaps, sent: new Map(), workers: { ...coordinator.deps.workers, ...coordinator.restart() } }
+      await openAccount(deps, chain)
+      return { deps, ...(await openQueue({ ...coordinator, deps }, graph, {}, queue.id)) }
+    },
+  }
+}
+
+test.each([
+  ['a restore', true],
+  ['another copy', false],
+])('an order that Dedupe has missed because of %s is paid once, and so is the next', async (_, isRecorded) => {
+  const base = feedGraph(installation.source.origin)
+  const nodes = [...base.nodes.filter(({ id }) => id !== 'write'), ...[dedupe, pay].map(placed)]
+  const job = await deploy({ ...base, nodes, wires: [...base.wires.slice(0, 3), wire('agree', 'dedupe'), wire('dedupe', 'out')] })
+  async function order(queue, number) {
+    installation.setPrice(String(number))
+    await pass(2_000)
+    const { run } = await queue.act('run')
+    return (await queue.finish()).find(({ id }) => id === run)
+  }
+  await order(job, 1).then(job.backUp)
+  await order(job, 2)
+  const again = await job.restore({ isRecorded })
+  if (!isRecorded) await scanCalls(again.deps)
+
+  const held = await order(again, 2)
+  expect(held).toMatchObject({ status: 'cancelled', reason: expect.stringContaining('The same call was sent') })
+  expect(await engine.dismissOpenItems(owner.key, job.id, { openedUntilMs: clock.nowMs(), total: 1 })).toBe(0)
+  const [fence] = await job.items()
+  expect(fence.reason).toContain('has no record of: pay(2) to 0x')
+  await job.resume(fence)
+
+  const runs = [await order(again, 2), await order(again, 2), await order(again, 3)]
+  expect(runs.map(({ status }) => status)).toEqual(['cancelled', 'skipped', 'settled'])
+  expect([await job.paid(), await job.items()]).toMatchObject([[1, 2, 3], [{ reason: expect.stringContaining('seems to repeat') }]])
+  for (const { id } of [held, runs[0]]) {
+    const evidence = JSON.parse(JSON.stringify(await engine.getEvidence(id)))
+    expect(await verifyEvidence(evidence, again.deps.catalogue)).toMatchObject({ ok: true })
+    expect(await query('select from attestation where run_id = $1 and slot >= 0', [id])).toEqual([])
+  }
+})
+
+test('the backup’s queue accounts for its calls, which lifts the fence', async () => {
+  const job = await deploy(rowGraph(dedupe, pay))
+  await job.send(1).then(job.finish)
+  await job.send(2).then(job.backUp).then(job.finish)
+  const again = await job.restore()
+  await again.send(2, { key: 'copy' })
+  await again.send(3).then(again.finish)
+  expect([await job.paid(), await job.items()]).toEqual([[1, 2, 3], []])
+})
+
+test('history that cannot be searched holds calls only after a restore, and the owner cannot resume past a new finding', async () => {
+  const refuse = () => vi.spyOn(chain, 'logs').mockRejectedValue(new Fault('chain_refused', 'Method not found.', { remedy: '' }))
+  const job = await deploy(rowGraph(dedupe, pay))
+  const logs = refuse()
+  await job.send(1).then(job.finish).then(job.backUp)
+  await scanCalls(coordinator.deps)
+  await job.send(2).then(job.finish)
+  const again = await job.restore()
+  await again.send(3).then(again.step)
+  const [unsearchable] = await job.items()
+  expect([await job.paid(), unsearchable.reason]).toEqual([[1, 2], expect.stringContaining('No RPC node')])
+
+  logs.mockRestore()
+  await scanCalls(again.deps)
+  await expect(job.resume(unsearchable)).rejects.toMatchObject({ code: 'open_items_changed' })
+  await job.resume((await job.items())[0]).then(again.finish)
+  expect([await job.paid(), await job.items()]).toEqual([[1, 2, 3], []])
+})
+
+test('a feed goes on, and the call beside it is sent once the owner resumes', async () => {
+  const row = rowGraph(pay)
+  const graph = { ...row, nodes: [...row.nodes, placed({ ...feedWrite, id: 'feed' })], wires: [...row.wires, wire('in', 'feed')] }
+  const job = await deploy(graph, { feed: [{ chain: CHAIN, contract: 'feed' }] })
+  await job.send(1).then(job.finish).then(job.backUp)
+  await job.send(2).then(job.finish)
+  const again = await job.restore()
+  await scanCalls(again.deps)
+  expect((await again.send(3).then(again.finish)).at(-1).status).toBe('partly_settled')
+  const [fence, call] = await job.items()
+  expect([await job.paid(), fence.reason, call.canRetry]).toEqual([[1, 2], expect.stringContaining('shows a call that'), true])
+  await job.resume(fence).then(again.finish)
+  expect([await job.paid(), await job.items()]).toEqual([[1, 2, 3], []])
+})

@@ -1,0 +1,91 @@
+import type { Hex } from 'viem'
+import { describeTimeOfCall, type UnknownCall } from '../../protocol/record/fence'
+import type { Fence } from './read-fence'
+import { ANY_SLOT } from './record-calls'
+
+/** A sender’s message counts as a possible repeat for this long after the owner has resumed calls. */
+const REPEAT_WINDOW_MS = 7 * 86_400_000
+
+/** What decides whether a call may be made. */
+export interface CallFacts {
+  fence: Pick<Fence, 'state' | 'isSearched' | 'hasUnreadable'>
+  call: { run: Hex; slot: number; receiver: string; work: Hex; summary: string; isKeyed: boolean }
+  /** The unknown calls on the call’s chain that have its work, its run’s id, or one of `attemptIds`. */
+  unknown: readonly UnknownCall[]
+  /** The ids of the call’s retries, and of the other attempts at its event. */
+  attemptIds: readonly Hex[]
+  /** The slots of the run’s other calls to the same receiver. */
+  siblingSlots: readonly number[]
+  /** `queued`: the run’s id names its message or event. `form`: the owner has signed the call’s values, and no state affects them. */
+  origin: 'queued' | 'retry' | 'form' | 'other'
+  /** What can bring lost work again under a new run id: a source behind state that has forgotten it, or a sender that repeats it. */
+  repeatedBy: 'state' | 'sender' | null
+  nowMs: number
+  validityMs: number
+}
+
+/** Why a call is not made. */
+export interface CallHold {
+  code: 'calls_held' | 'call_repeats'
+  message: string
+  remedy: string
+}
+
+/** Decides whether a call is made, and which unknown calls its run accounts for. */
+export function judgeCall(facts: CallFacts): { hold?: CallHold; matches: UnknownCall[] } {
+  const { fence, call, unknown, origin } = facts
+  const hasWorkId = origin === 'queued' || origin === 'retry'
+  const own = unknown.find(({ runId, slot }) => runId === call.run && slot === call.slot)
+  // The anchor ignores a second report in a slot. The run then stores its state, and its delivery is compared like any other.
+  if (own?.delivered && (hasWorkId || own.work === call.work)) return { matches: own.work === call.work ? [own] : [] }
+  const earlier = unknown.find((one) => one.delivered && isEarlierAttempt(one, facts))
+  if (earlier && (hasWorkId || earlier.work === call.work)) return { hold: repeats(facts, earlier), matches: [earlier] }
+  const taken = earlier ?? (own?.work === call.work ? undefined : own)
+  if (taken) return { hold: idTaken(facts, taken), matches: [] }
+
+  const twins = call.isKeyed ? [] : unknown.filter((one) => one !== own && isTwin(one, facts))
+  const [twin] = twins
+  const isNewForm = origin === 'form' && fence.isSearched && !fence.hasUnreadable && !twin
+  if (fence.state !== 'down' && !isNewForm) return { hold: held(facts, twin), matches: [] }
+  const repeated = origin === 'retry' ? [] : twins.filter((one) => canComeAgain(one, facts))
+  const first = repeated.find(({ matchedBy }) => matchedBy === call.run) ?? repeated[0]
+  // A source shows one piece of work at a time, whereas a sender repeats each of its messages.
+  return first ? { hold: repeats(facts, first), matches: hasWorkId ? [first] : repeated } : { matches: own ? [own] : [] }
+}
+
+/** Whether an unknown call belongs to this run’s work, although the chain would accept this run’s report too. */
+function isEarlierAttempt({ runId, slot, receiver }: UnknownCall, { call, attemptIds, siblingSlots }: CallFacts): boolean {
+  if (slot !== ANY_SLOT && (receiver !== call.receiver || siblingSlots.includes(slot))) return false
+  return runId === call.run ? slot !== call.slot : attemptIds.includes(runId)
+}
+
+/** Whether an unknown call does the same as this one. One that has reverted can be redelivered until it expires. */
+const isTwin = ({ work, status, matchedBy, delivered, timeMs }: UnknownCall, { call, nowMs, validityMs }: CallFacts): boolean =>
+  work === call.work && (status !== 'matched' || matchedBy === call.run) && (delivered || nowMs <= timeMs + validityMs)
+
+function canComeAgain({ status, updatedMs }: UnknownCall, { repeatedBy, nowMs }: CallFacts): boolean {
+  // Nodes have returned a state that knows their calls.
+  if (repeatedBy === 'state') return status !== 'recalled'
+  return repeatedBy === 'sender' && nowMs <= updatedMs + REPEAT_WINDOW_MS
+}
+
+function held({ call, fence }: CallFacts, twin: UnknownCall | undefined): CallHold {
+  const cause = fence.state === 'up' ? 'the deployment’s calls are on hold' : 'the calls since the restored backup were not known yet'
+  return {
+    code: 'calls_held',
+    message: `The call “${call.summary}” was not made, because ${cause}.${twin ? ` The same call was sent ${describeTimeOfCall(twin)}.` : ''}`,
+    remedy: 'Look at the deployment’s open items, and resume calls there.',
+  }
+}
+
+const idTaken = ({ call }: CallFacts, other: UnknownCall): CallHold => ({
+  code: 'calls_held',
+  message: `The call “${call.summary}” was not made, because the chain has another with this run’s id: “${other.summary}” ${describeTimeOfCall(other)}.`,
+  remedy: 'If the work is still missing, have a new run do it.',
+})
+
+const repeats = ({ call }: CallFacts, other: UnknownCall): CallHold => ({
+  code: 'call_repeats',
+  message: `The call “${call.summary}” was not made, because it seems to repeat the one ${describeTimeOfCall(other)}${other.delivered ? '' : ', which reverted and can still be redelivered'}.`,
+  remedy: 'Check its receiver. If the work is done, dismiss this item. Otherwise, have it submitted as new work.',
+})

@@ -1,0 +1,74 @@
+// Decides which of the calls on a chain are unknown to this database, and stores those.
+
+import type { Hex } from 'viem'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import type { UnknownCall } from '../../protocol/record/fence'
+import { inBatches } from '../async/in-batches'
+import { mapConcurrent } from '../async/map-concurrent'
+import type { RuntimeDeps } from '../deps'
+import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
+import { isPrepared, type LoadedVersion, withVersion } from '../runs/load'
+import { outcomeOf } from '../runs/outcome'
+import { describeCall } from './describe-call'
+import { retryIdsOf, workOf } from './guarded-calls'
+
+/** The slot of a call on a Substrate chain, which shows only its run. */
+export const ANY_SLOT = -1
+/** The codes of runs that the fence has cancelled before any report was signed. */
+const UNSIGNED_CODES = ['calls_held', 'call_repeats']
+
+/** A call as its chain shows it. */
+export interface ChainCall extends Pick<UnknownCall, 'slot' | 'receiver' | 'hash' | 'delivered'> {
+  deployment: Hex
+  run: Hex
+  /** Reads the details that cost further requests. Returns null if the call turns out to be a feed write. */
+  read(): Promise<{ timeMs: number; payload: Hex | null } | null>
+}
+
+/** Stores those of a deployment’s calls that none of its runs has made. `calls` are in the chain’s order. It is idempotent. */
+export async function recordUnknownCalls(deps: RuntimeDeps, loaded: LoadedVersion, chain: string, calls: readonly ChainCall[]) {
+  const { store, clock, catalogue } = deps
+  const { id } = loaded.deployment
+  const newestBySlot = new Map(calls.map((call) => [`${call.run}/${call.slot}`, call]))
+  for (const batch of inBatches(await store.withoutRecordedCalls(chain, [...newestBySlot.values()]))) {
+    const isRecalled = await loadRecallRule(deps, loaded)
+    const retried = new Map((await store.retryableCalls(id, chain)).flatMap((item) => retryIdsOf(id, item).map((run) => [run, item])))
+    const unknown: UnknownCall[] = []
+    await mapConcurrent(batch, async ({ run: runId, slot, receiver, hash, delivered, read }) => {
+      const details = await read()
+      if (!details) return
+      const { timeMs, payload } = details
+      const work = payload && workOf({ chain, receiver, payload })
+      if (await isOwnCall(deps, { runId, slot, work })) return
+      // A retry’s id follows from its call, so the open item of that call accounts for it.
+      const item = retried.get(runId)
+      if (item && delivered) await store.closeRetriedItem(item, runId, clock.nowMs())
+      unknown.push({
+        ...{ chain, runId, slot, receiver, hash, delivered, timeMs, work, updatedMs: clock.nowMs(), matchedBy: item?.run ?? null },
+        summary: payload ? describeCall(loaded.bundle.content, catalogue, { receiver, payload }) : `the call of run ${runId}`,
+        status: item && delivered ? 'matched' : isRecalled(timeMs) ? 'recalled' : 'open',
+      })
+    })
+    if (unknown.length > 0) await store.addUnknownCalls(id, unknown, clock.nowMs())
+  }
+}
+
+/** Whether members may have signed this call for a run of this database. That run follows it, and opens an item if it cannot be compared. */
+async function isOwnCall(deps: RuntimeDeps, { runId, slot, work }: Pick<UnknownCall, 'runId' | 'slot' | 'work'>): Promise<boolean> {
+  const { store } = deps
+  const run = await store.run(runId)
+  const loaded = run && (await store.agreement(runId)) && (await withVersion(deps, run))
+  if (!loaded || !isPrepared(loaded)) return false
+  const events = run.status === 'cancelled' ? await store.events(runId, 0) : []
+  if (events.some(({ type, data }) => type === 'run.ended' && UNSIGNED_CODES.includes(data.code ?? ''))) return false
+  const { reports } = await outcomeOf(deps, loaded)
+  return reports.some((report) => slot === ANY_SLOT || (report.slot === slot && (work === null || work === workOf(report))))
+}
+
+/** Operators’ nodes return their calls and the state after a restore or a transfer, so the calls that they signed before it hold nothing. */
+async function loadRecallRule({ store, gaps = [] }: RuntimeDeps, { deployment, terms, version }: LoadedVersion) {
+  if (!operatorsOf(terms)) return () => false
+  const transferMs = (await store.transferOf(deployment.id))?.transfer?.act.expiryMs ?? 0
+  const restoredMs = gaps.findLast(({ fromMs }) => version.createdMs <= fromMs)?.toMs ?? 0
+  return (timeMs: number) => timeMs <= Math.max(transferMs, restoredMs) + terms.validityMs + RESTORE_SKEW_MS
+}
