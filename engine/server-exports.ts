@@ -72,6 +72,7 @@ export { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from './protocol/health/engine-ou
 export { closedGapsOf, heartbeatDueMs, quietIntervalsOf, writeGapsOf } from './protocol/health/gaps/write-gap'
 export { type DeploymentHealth, healthOf } from './protocol/health/health-of'
 export { postponeWhileIdle } from './protocol/health/idle-writes'
+export { FENCE_KEY } from './protocol/health/open-items'
 export { isOnline } from './protocol/health/operator-uptime'
 export { outdatedNodesProblem } from './protocol/health/recoverability'
 export { runtimeDifferences } from './protocol/health/runtime-differences'

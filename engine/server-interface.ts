@@ -20,6 +20,7 @@ import type { OffenceFile } from './protocol/offences/offence-file'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
 import type { WriteProgress } from './protocol/record/write-progress'
+import type { PreviewRequest } from './runtime/fence/preview-calls'
 import type { SafeguardCases } from './runtime/health/safeguard-cases'
 import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
@@ -116,6 +117,8 @@ export interface Engine
   cancelRun(owner: Hex, id: Hex): Promise<void>
   /** Resends the reports of one of the owner’s runs that did not reach their chain. */
   resendReports(owner: Hex, id: Hex): Promise<void>
+  /** Describes what a deployment would call next, by a dry run from its stored state. */
+  previewNextCalls(request: PreviewRequest): Promise<string[]>
   /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */
   dismissOpenItems(owner: Hex, id: Hex, selection: OpenItemSelection): Promise<number>
   /** Returns what a `release` act needs. @throws {Fault} `operators_not_ready` if the nodes are too old for one. */

@@ -29,6 +29,7 @@ import { warn } from './host/telemetry/log'
 import type { Chain, Clock, Http, InstanceRecord, SubstrateChain } from './interfaces'
 import { chainOverHttp } from './protocol/observe/chain-reads'
 import { MIN_FAILING } from './runtime/alerts/find-incidents'
+import { previewNextCalls } from './runtime/fence/preview-calls'
 import { assessDeployments } from './runtime/health/assess-deployments'
 import { createChainProbe } from './runtime/health/chain-probes'
 import { safeguardCases } from './runtime/health/safeguard-cases'
@@ -193,6 +194,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     resendEffect: (owner, id, step) => resendEffect(cases, owner, id, step),
     resendReports: (owner, id) => resendReports(cases, owner, id),
     planRelease: (id) => planRelease(cases, id),
+    previewNextCalls: (request) => previewNextCalls(withVault, request),
     dismissOpenItems: (owner, id, selection) => dismissOpenItems(withVault, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),

@@ -28,6 +28,7 @@ const openItemSchema = z.object({
     .meta({ description: 'Another call has used this run’s id, so the action `retry` needs `unpaid: true`.' }),
   call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
   paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
+  holdsCalls: z.literal(true).optional().meta({ description: 'The deployment makes no call until its owner resumes with this item.' }),
   reason: z.string(),
   remedy: z.string(),
   openedMs: timeMs,
@@ -45,5 +46,33 @@ export const openItemListSchema = z.object({
 export type OpenItemList = z.output<typeof openItemListSchema>
 
 /** `POST deployments/{id}/open-items/dismiss`: one item, or all that a list has counted. */
-export const dismissRequestSchema = z.union([z.strictObject({ runId: hex32, slot }), z.strictObject({ openedUntilMs: timeMs, total })])
+export const dismissRequestSchema = z.union([
+  z.strictObject({ runId: hex32, slot, resume: z.literal(true).optional() }),
+  z.strictObject({ openedUntilMs: timeMs, total }),
+])
 export const dismissedSchema = z.object({ dismissed: z.int().meta({ description: 'How many of the items were still open.' }) })
+
+export const MAX_UNKNOWN_CALLS = 1_000
+const unknownCallSchema = z.object({
+  chain: chainId,
+  runId: hex32,
+  slot,
+  hash: z.string().meta({ description: 'The transaction. It is empty on a Substrate chain.' }),
+  timeMs,
+  delivered: z.boolean().meta({ description: 'False if the call has reverted.' }),
+  summary: z.string(),
+})
+
+/** `POST deployments/{id}/held-calls`. */
+export const heldCallsSchema = z.object({
+  item: openItemSchema
+    .pick({ runId: true, runNumber: true, slot: true })
+    .nullable()
+    .meta({ description: 'Null if no item holds the calls.' }),
+  unknown: z
+    .array(unknownCallSchema)
+    .meta({ description: `The newest ${MAX_UNKNOWN_CALLS} calls that the installation has no record of.` }),
+  total,
+  next: z.array(z.string()).meta({ description: 'Sentences that describe the next calls, or say why there are none.' }),
+})
+export type HeldCalls = z.output<typeof heldCallsSchema>

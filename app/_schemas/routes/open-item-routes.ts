@@ -1,6 +1,6 @@
 import * as allow from '../access'
 import { deploymentParams } from '../deployments'
-import { dismissedSchema, dismissRequestSchema, openItemListQuery, openItemListSchema } from '../open-items'
+import { dismissedSchema, dismissRequestSchema, heldCallsSchema, openItemListQuery, openItemListSchema } from '../open-items'
 import { defineRoute } from '../route'
 
 /** Accepted work that a deployment did not carry out. */
@@ -14,11 +14,20 @@ export const openItemRoutes = {
     problems: ['deployment_unknown'],
     access: allow.deployment.guests,
   }),
+  reviewHeldCalls: defineRoute('POST', 'deployments/{id}/held-calls', {
+    tag: 'Deployments',
+    summary: 'Lists the unknown calls that hold a deployment’s calls, and dry-runs its next call. Needs the session of the owner.',
+    params: deploymentParams,
+    reply: heldCallsSchema,
+    problems: ['owner_session_missing', 'act_foreign', 'deployment_unknown', 'dry_runs_busy', 'time_exceeded', 'job_too_large'],
+    access: allow.deployment.editors,
+    audit: null,
+  }),
   dismissOpenItems: defineRoute('POST', 'deployments/{id}/open-items/dismiss', {
     tag: 'Deployments',
     summary: 'Closes one open item, or all that a list has counted, without carrying them out. Needs the session of the owner.',
     description:
-      'Send an item’s `runId` and `slot`, or the list’s `openedUntilMs` and `total`. Items that opened later stay open. A signed report is not revoked: anyone can deliver it until it expires.',
+      'Send an item’s `runId` and `slot`, or the list’s `openedUntilMs` and `total`. Items that opened later stay open. An item with `holdsCalls` closes only with `resume`, which restarts the calls. A signed report is not revoked: anyone can deliver it until it expires.',
     params: deploymentParams,
     body: dismissRequestSchema,
     reply: dismissedSchema,
@@ -27,7 +36,8 @@ export const openItemRoutes = {
     audit: {
       title: 'Dismiss open items',
       describe: ({ body }, { dismissed }) => ({
-        detail: 'runId' in body ? `slot ${body.slot} of run ${body.runId}` : `${dismissed} in total`,
+        detail:
+          'runId' in body ? `slot ${body.slot} of run ${body.runId}${body.resume ? ', resuming calls' : ''}` : `${dismissed} in total`,
       }),
     },
   }),

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
-import { deliverableUntilMs, isSlotTaken, paydayOfItem } from '@/engine/server'
+import { deliverableUntilMs, FENCE_KEY, isSlotTaken, paydayOfItem } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
@@ -74,6 +74,7 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
   const calls = await describeCalls(page.map(({ runId }) => runId))
   const items = page.map(({ chain, receiver, validUntilMs, openedMs, ...item }) => ({
     ...item,
+    ...(item.key === FENCE_KEY && { holdsCalls: true }),
     ...calls.get(`${item.runId}/${item.slot}`),
     target: chain === null || receiver === null ? null : { chain, receiver },
     validUntilMs: validUntilMs === null ? null : Number(validUntilMs),

@@ -1,6 +1,7 @@
 // The program of a job process, built into dist/job.js. app/_server/jobs/ starts it and sends it work.
 import { performSourceTrial } from '../checklist/source-trial-job'
 import { performDryRun, performFindPast, performMaskReply, performTryBrick } from '../dry-runs/dry-run-jobs'
+import { performHeldCalls } from '../dry-runs/held-calls-job'
 import { installation, limitToOneConnection } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
 import { performRehearsal } from '../rehearsals/rehearsal-job'
@@ -17,6 +18,9 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
   switch (job.name) {
     case 'dryRun':
       return asReply(await performDryRun(job, http))
+    case 'heldCalls':
+      await loadChains()
+      return asReply(await performHeldCalls(job, http))
     case 'findPast':
       return asReply(await performFindPast(job, http))
     case 'tryBrick':

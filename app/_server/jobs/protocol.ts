@@ -7,6 +7,7 @@ type OpenSecrets = Awaited<ReturnType<Engine['openSecrets']>>
 /** Work whose CPU time or memory depends on a workflow or its data, and which therefore runs outside the web process. */
 export type Job =
   | { name: 'dryRun'; body: Call<'dryRun'>['body']; secrets: OpenSecrets }
+  | { name: 'heldCalls'; deployment: Hex; version: number; secrets: OpenSecrets }
   | { name: 'findPast'; body: Call<'findPast'>['body'] }
   | { name: 'tryBrick'; brick: string; body: Call<'tryBrick'>['body']; secrets: OpenSecrets }
   | { name: 'maskReply'; request: HttpRequest; reply: HttpReply; secrets: OpenSecrets }

@@ -8,7 +8,7 @@ import { printProposed } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
 import { runChecklist } from '../deploying/checklist'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
-import { findOpenItem, manageOpenItems, readItemChoice } from '../deploying/open-items'
+import { findOpenItem, manageOpenItems, readItemChoice, resumeCalls } from '../deploying/open-items'
 import { readOwner } from '../deploying/options'
 import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
@@ -53,6 +53,7 @@ const ACTIONS = [
   'safe',
   'items',
   'dismiss',
+  'resume-calls',
   'release',
   'retry',
   'proposals',
@@ -72,6 +73,7 @@ phat deployments safe ID|FILE [--key-file KEY] [--out DIR]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--unpaid] [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
+phat deployments resume-calls ID|FILE --key-file KEY [--item ITEM]
 phat deployments proposals ID|FILE [--key-file KEY]
 phat deployments withdraw LINK [--key-file KEY]
 phat deployments replace-owner ID --key-file NEW_KEY [--from EVIDENCE [--keep FILE] --out FILE]
@@ -87,6 +89,7 @@ With --out, it writes the files for Safe’s Transaction Builder that apply: set
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
 retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
+resume-calls prints the unknown calls that have put the deployment’s calls on hold, and what the next call would be. With --item, it lifts the hold.
 
 If the deployment has approvers, run, release, retry, resume and close only create a proposal for phat approve, and exit with 4. pause needs no approval.
 proposals prints the approvers and the open proposals, and withdraw withdraws one.
@@ -125,7 +128,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
   --out FILE            the new file for the proposal; with safe, the folder for its files
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
-  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
+  --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, resumed, item, unknown, total, next} for resume-calls, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
                         An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
@@ -155,6 +158,7 @@ The installation may have withheld an approved version from the nodes. If that v
     if (values.follow && action !== 'run' && action !== 'retry') throw new UsageError('--follow applies only to run and retry.')
     if (action === 'checklist') return runChecklist(rest[0], values)
     if (action === 'safe') return (await import('../deploying/safe-grants')).runSafe(rest[0], values)
+    if (action === 'resume-calls') return resumeCalls(rest[0], values).then(() => EXIT.ok)
     if (action === 'items' || action === 'dismiss') {
       await manageOpenItems(rest[0], choice, values)
       return EXIT.ok

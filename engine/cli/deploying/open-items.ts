@@ -21,9 +21,10 @@ const itemsOf = (client: Client, id: string) => client.paginate('listOpenItems',
 /** What `--item` or `--until` selects. */
 type ItemChoice = { item: string } | { untilMs: number }
 
-/** Checks the options that select open items, which only dismiss and retry take. @throws {UsageError} */
+/** Checks the options that select open items. @throws {UsageError} */
 export function readItemChoice(action: string, { item, until }: { item?: string; until?: string }): ItemChoice | undefined {
-  if (item !== undefined && action !== 'dismiss' && action !== 'retry') throw new UsageError('--item applies only to dismiss and retry.')
+  if (item !== undefined && !['dismiss', 'retry', 'resume-calls'].includes(action))
+    throw new UsageError('--item applies only to dismiss, retry and resume-calls.')
   if (until !== undefined && (action !== 'dismiss' || item !== undefined))
     throw new UsageError('--until applies only to dismiss, instead of --item.')
   if (item !== undefined) {
@@ -47,11 +48,35 @@ export async function manageOpenItems(idOrFile: string | undefined, choice: Item
     return printOpenItems(connect(values).client, readId(idOrFile, 'deployment'), values.json)
   }
   // Listing signs in too, because the reasons of a deployment that uses a secret are shown only to its owner.
-  const { owner, address, signBytes } = await readKey(values)
-  const { client, url } = connect(values, { address, sign: signBytes }, choice ? 'runs' : 'secrets')
-  warnIfUnencrypted(url, 'owner’s sign-in')
-  const { id } = await selectDeployment(client, owner, idOrFile, values.name)
+  const { client, id } = await signIn(idOrFile, values, choice ? 'runs' : 'secrets')
   return choice ? dismissOpenItems(client, id, choice, values.json) : printOpenItems(client, id, values.json)
+}
+
+async function signIn(idOrFile: string | undefined, values: Values, scope: 'runs' | 'secrets') {
+  const { owner, address, signBytes } = await readKey(values)
+  const { client, url } = connect(values, { address, sign: signBytes }, scope)
+  warnIfUnencrypted(url, 'owner’s sign-in')
+  return { client, id: (await selectDeployment(client, owner, idOrFile, values.name)).id }
+}
+
+const resumeHint = (id: string): string => `To see the next call and resume: phat deployments resume-calls ${id} --key-file KEY`
+
+/** `phat deployments resume-calls`: prints the unknown calls and the next call, or with `--item`, lifts the hold. */
+export async function resumeCalls(idOrFile: string | undefined, values: Values & { item?: string }): Promise<void> {
+  const { client, id } = await signIn(idOrFile, values, 'runs')
+  if (values.item !== undefined) {
+    const { runId, slot } = await findOpenItem(client, id, values.item)
+    await client.dismissOpenItems({ params: { id }, body: { runId, slot, resume: true } })
+    return console.log(values.json ? JSON.stringify({ ok: true, id, resumed: true }) : 'The calls are resumed.')
+  }
+  const held = await client.reviewHeldCalls({ params: { id } })
+  if (values.json) return console.log(JSON.stringify({ ok: true, id, resumed: false, ...held }))
+  if (!held.item) return console.log('The calls are not on hold.')
+  console.log(held.total > 0 ? `Calls on the chain without a record here: ${held.total}` : 'The chain’s history cannot be searched.')
+  for (const { timeMs, summary, delivered, hash } of held.unknown)
+    console.log(`  ${oneLine(`${formatTime(timeMs)} ${summary}${delivered ? '' : ' (reverted)'} ${hash}`)}`)
+  for (const sentence of held.next) console.log(oneLine(sentence))
+  console.log(oneLine(`To resume: phat deployments resume-calls ${id} --item ${held.item.runNumber} --key-file KEY`))
 }
 
 /** Prints a deployment’s queue and its open items. */
@@ -74,7 +99,7 @@ async function printOpenItems(client: Client, id: string, json: boolean): Promis
         ? `To retry it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
         : `It can be signed again after ${formatTime(retryAfterMs)}${item.needsDeclaration ? ', with --unpaid' : ''}.`
     console.log(`\n${oneLine(`${nameOf(item)}: ${kind}${place}, open since ${formatTime(openedMs)}`)}`)
-    for (const line of [reason, remedy, retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)
+    for (const line of [reason, remedy, item.holdsCalls ? resumeHint(id) : retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)
   }
   const newestMs = items.reduce((max, { openedMs }) => Math.max(max, openedMs), 0)
   console.log(`\n${oneLine(`To dismiss all of these: phat deployments dismiss ${id} --until ${formatTime(newestMs)} --key-file KEY`)}`)
@@ -97,6 +122,7 @@ async function dismissOpenItems(client: Client, id: string, choice: ItemChoice, 
   const body =
     'untilMs' in choice ? { openedUntilMs: choice.untilMs, total: items.length } : first && { runId: first.runId, slot: first.slot }
   const { dismissed } = body ? await client.dismissOpenItems({ params: { id }, body }) : { dismissed: 0 }
+  if (items.some(({ holdsCalls }) => holdsCalls)) console.error(oneLine(`Warning: the calls stay on hold. ${resumeHint(id)}`))
   const validUntilMs = items.reduce((max, item) => Math.max(max, item.validUntilMs ?? 0), 0)
   if (validUntilMs > Date.now())
     console.error(

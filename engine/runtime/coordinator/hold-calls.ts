@@ -1,12 +1,12 @@
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { triggerItem } from '../../protocol/record/lost-work'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { findCallHolds, matchCalls } from '../fence/check-calls'
 import { advanceRun } from '../runs/advance'
 import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
-import { hasOwnInput } from '../runs/open-items'
 import { policyOfRun, ruleOf } from '../runs/policy'
 import type { SlotResult } from '../runs/results/slot-results'
 import { statesOf } from '../runs/state'
@@ -25,7 +25,8 @@ export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outc
   const { states } = isRepeat ? statesOf(outcome, run.prepared) : {}
   const attestations = states ? await completeStateProof(deps, loaded, []).catch(nullIfFault) : []
   const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
-  const items = (isRepeat || hasOwnInput(run)) && { openItems: [triggerItem(why)] }
+  // The next scheduled run or block replaces this one.
+  const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && { openItems: [triggerItem(why)] }
   const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
   if (isEnded && isRepeat && attestations)
     await matchCalls(

@@ -2,9 +2,8 @@
 
 import { sightingSchema } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
-import { isRetry } from '../../protocol/attest/retry'
-import { hasValues } from '../../protocol/deploy/act'
 import type { UnknownCall } from '../../protocol/record/fence'
+import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import type { RuntimeDeps } from '../deps'
@@ -29,6 +28,7 @@ const versionOf = (deps: RuntimeDeps, { run }: LoadedRun) => loadVersion(deps, r
 export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promise<string | undefined> {
   const { catalogue, clock } = deps
   const { run, terms } = loaded
+  const { isQueued } = RUN_KINDS[run.kind]
   const version = await versionOf(deps, loaded)
   const guarded = guardedWritesOf(catalogue, version)
   if (guarded.length === 0) return undefined
@@ -39,9 +39,9 @@ export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promi
   if (fence.state === 'down' || guarded.length < policyOfVersion(catalogue, version).writes.length) return undefined
   await awaitRefresh(deps, fence.cursors, SEARCH_WAIT_MS)
   fence = await readFence(deps, version)
-  if (fence.state === 'searching' && (run.turn !== null || clock.nowMs() < run.createdMs + terms.validityMs))
+  if (fence.state === 'searching' && (isQueued || clock.nowMs() < run.createdMs + terms.validityMs))
     return 'the chain has been searched for the calls since the restored backup'
-  const isHeld = fence.state === 'up' && run.turn !== null && !(await mayHaveRunBefore(deps, loaded, fence))
+  const isHeld = fence.state === 'up' && isQueued && !(await mayHaveRunBefore(deps, loaded, fence))
   return isHeld ? 'the owner resumes the deployment’s calls' : undefined
 }
 
@@ -96,8 +96,9 @@ export async function matchCalls(deps: RuntimeDeps, { run }: LoadedRun, calls: r
 
 function originOf({ catalogue }: RuntimeDeps, loaded: LoadedRun): CallFacts['origin'] {
   const { run } = loaded
-  if (run.turn !== null) return isRetry(run) ? 'retry' : 'queued'
-  return hasValues(run.act?.act) && policyOfVersion(catalogue, loaded).state === 'none' ? 'form' : 'other'
+  if (run.kind === 'call_retry') return 'retry'
+  if (RUN_KINDS[run.kind].isQueued && run.kind !== 'block') return 'queued'
+  return run.kind === 'form' && policyOfVersion(catalogue, loaded).state === 'none' ? 'form' : 'other'
 }
 
 /** Returns what can bring a version’s lost work again under a new run id. */

@@ -29,6 +29,7 @@ async function deploy(graph, targets = {}) {
   const queue = await openQueue(coordinator, graph, terms)
   const items = () => database.openItems(queue.id)
   let fromMs = 0
+  let backup = null
   return {
     ...queue,
     items,
@@ -36,12 +37,13 @@ async function deploy(graph, targets = {}) {
     resume: ({ run }) => engine.dismissOpenItems(owner.key, queue.id, { runId: run, slot: -1, resume: true }),
     async backUp() {
       fromMs = clock.nowMs()
-      await database.backUp()
+      backup = await database.backUp()
     },
     async restore({ isRecorded = true } = {}) {
-      await database.restore()
       await pass(2_000)
-      const gaps = isRecorded ? [{ fromMs, toMs: clock.nowMs(), terms: {} }] : []
+      const gap = { fromMs, toMs: clock.nowMs(), terms: {} }
+      await database.restore(backup, gap)
+      const gaps = isRecorded ? [gap] : []
       const deps = { ...coordinator.deps, gaps, sent: new Map(), workers: { ...coordinator.deps.workers, ...coordinator.restart() } }
       await openAccount(deps, chain)
       return { deps, ...(await openQueue({ ...coordinator, deps }, graph, {}, queue.id)) }

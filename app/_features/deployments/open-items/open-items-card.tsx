@@ -14,6 +14,7 @@ import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { Card } from '@/app/_ui/layout/card'
 import { DismissAllButton, DismissOneButton } from './dismiss-buttons'
+import { ResumeCallsButton } from './resume-calls-button'
 import { SignAgainButton } from './sign-again-button'
 import { openItemTexts as texts } from './texts'
 
@@ -79,7 +80,7 @@ function Item({ item, isRemedyShown, deployment, chains }: Props & { item: OpenI
     <li className="flex gap-x-6 gap-y-2 border-line border-t px-4 py-3 text-xs max-sm:flex-col">
       <div className="flex min-w-0 flex-1 flex-col gap-1">
         <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
-          <Badge tone="bad">{item.needsDeclaration ? texts.unconfirmed : texts.kinds[kind]}</Badge>
+          <Badge tone="bad">{item.holdsCalls ? texts.resume.badge : item.needsDeclaration ? texts.unconfirmed : texts.kinds[kind]}</Badge>
           <TextLink href={`/runs/${runId}`}>{texts.run(runNumber)}</TextLink>
           <TimeAgo atMs={openedMs} className="text-ink-3" />
           {target && (
@@ -94,7 +95,11 @@ function Item({ item, isRemedyShown, deployment, chains }: Props & { item: OpenI
       {deployment.role !== 'viewer' && (
         <div className="flex shrink-0 flex-wrap items-start gap-2">
           {canRetry && deployment.status !== 'closed' && <SignAgainButton deployment={deployment} item={item} />}
-          <DismissOneButton deployment={deployment} item={item} />
+          {item.holdsCalls ? (
+            <ResumeCallsButton deployment={deployment} item={item} />
+          ) : (
+            <DismissOneButton deployment={deployment} item={item} />
+          )}
         </div>
       )}
     </li>

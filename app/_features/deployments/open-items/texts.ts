@@ -13,6 +13,17 @@ export const openItemTexts = {
   target: (chain: string) => `on ${chain}`,
   newer: 'Newer',
   older: 'Older',
+  resume: {
+    badge: 'Calls on hold',
+    button: 'Resume calls',
+    title: 'Resume calls?',
+    unknown: (shown: number, total: number) =>
+      `Calls on the chain without a record here (${shown < total ? `the newest ${formatCount(shown)} of ` : ''}${formatCount(total)})`,
+    reverted: (time: string) => `Reverted at ${time}`,
+    reviewFailed: 'The next call could not be checked',
+    done: 'Calls resumed',
+    failed: 'The calls could not be resumed',
+  },
   dismiss: {
     one: 'Dismiss',
     all: 'Dismiss all',
