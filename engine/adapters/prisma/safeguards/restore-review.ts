@@ -19,7 +19,7 @@ const credentials = (kind: string) => `select concat(coalesce(nullif(p.name, '')
 const SECTIONS = [
   {
     kind: 'simulated',
-    title: 'Active deployments on simulated workers, which may repeat the calls and messages made since the backup',
+    title: 'Active deployments on simulated workers, which may repeat the messages sent since the backup',
     table: 'deployment',
     sql: running('is null'),
   },
