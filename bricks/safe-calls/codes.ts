@@ -77,8 +77,10 @@ export const codes: Record<string, CodeEntry> = {
   },
   item_field_missing: {
     title: 'An item lacks a field',
-    cause: 'An item of the list has no value in the field that holds its id or an argument. Nothing is paid.',
-    remedy: 'Check the field’s name in the settings, or leave such items out with a List brick’s filter.',
+    cause:
+      'An item of the list has no value in the field that holds its id or an argument. Version 2 pays the other items, and version 1 none.',
+    remedy:
+      'Check the field’s name in the settings, or leave such items out with a filter in JSON select’s path, or with “Rows where” in CSV.',
   },
   item_id_invalid: {
     title: 'An id cannot be used',
@@ -87,7 +89,7 @@ export const codes: Record<string, CodeEntry> = {
   },
   item_id_repeated: {
     title: 'Two different items have the same id',
-    cause: 'The chain carries out each id once, so one of them would never be paid. Nothing is paid.',
+    cause: 'The chain carries out each id once, so one of them would never be paid. Version 2 pays the other items, and version 1 none.',
     remedy: 'Choose an “Id field” that is unique, or correct the list.',
   },
   item_id_respelled: {
@@ -98,14 +100,15 @@ export const codes: Record<string, CodeEntry> = {
   },
   recipient_invalid: {
     title: 'A recipient cannot be paid',
-    cause: 'The recipient is the zero address, the Safe itself or the token’s contract. Nothing is paid.',
-    remedy: 'Correct the recipient, or leave the item out with a List brick’s filter.',
+    cause:
+      'The recipient is the zero address, the Safe itself or the token’s contract. Version 2 pays the other items, and version 1 none.',
+    remedy: 'Correct the recipient, or leave the item out with a filter in JSON select’s path, or with “Rows where” in CSV.',
   },
   too_many_calls: {
     title: 'The calls do not fit in one report',
     cause:
-      'A report holds at most “Max items” items, 50 calls and 9,000,000 gas, and is never split. Items that are already paid count too.',
+      'A report holds at most 50 calls and 9,000,000 gas. Version 1 needs one report for the whole list, including items that are already paid.',
     remedy:
-      'Raise “Max items”, have the API list only recent items, or filter them with a List brick. If gas is the limit, lower the calls’ gas limits.',
+      'Upgrade Safe calls to version 2, which splits a list. If the settings exceed a report, lower “Items per transaction” or the calls’ gas limits.',
   },
 }

@@ -111,7 +111,8 @@ export function refuseRecipient(recipient: Plain | undefined, safe: string, toke
   ].find(([address]) => address === recipient)
   if (refused)
     throw new Fault('recipient_invalid', `The recipient is ${refused[1]}.`, {
-      remedy: 'Correct the recipient, or leave the item out with a List brick’s filter.',
+      remedy:
+        'Correct the recipient, or leave the item out with a filter in JSON select’s path, such as $[?@.id != "inv-7"], or with “Rows where” in CSV.',
     })
 }
 
@@ -124,7 +125,7 @@ function refuseTooMany(config: SafeCallsConfig, items: readonly EncodedItem[]): 
     'too_many_calls',
     `The list has ${items.length} items, and one report holds ${max}. The first that does not fit is “${first.id}”. Nothing is paid.`,
     {
-      remedy: `Items that are already paid count too. ${fit > max ? `Raise “Max items” to at most ${fit}, have` : 'Have'} the API list only recent items, or filter them with a List brick.`,
+      remedy: `Items that are already paid count too. ${fit > max ? `Raise “Max items” to at most ${fit}, or upgrade` : 'Upgrade'} Safe calls to version 2, which pays a long list in several transactions and keeps the paid ids.`,
     },
   )
 }

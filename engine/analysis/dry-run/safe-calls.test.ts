@@ -8,7 +8,16 @@ import { decodePayload } from '../../protocol/attest/example-call'
 import { accountOf } from '../../workflow/compile/accounts'
 import { catalogueOf, findBrick } from '../../workflow/compile/catalogue'
 import { compile } from '../../workflow/compile/compile'
-import { depositSettings, graphOf, manualCallsGraph, payListGraph, SAFE, TOKEN, VAULT } from '../../workflow/compile/safe-calls.fixture'
+import {
+  depositSettings,
+  graphOf,
+  manualCallsGraph,
+  payListGraph,
+  payListSettings,
+  SAFE,
+  TOKEN,
+  VAULT,
+} from '../../workflow/compile/safe-calls.fixture'
 import type { Graph } from '../../workflow/graph/graph'
 import { dryCommittee } from './dry-committee'
 import { dryRun } from './dry-run'
@@ -194,5 +203,23 @@ describe('the compiler', () => {
     expect(problemsOf(startedBy(['new-block@2', { chain: 'eip155:31337' }], { a: pay('one') }))).toEqual(['warning payment_may_repeat'])
     expect(problemsOf(startedBy(hourly, { a: pay('one') }))).toEqual([])
     expect(problemsOf(startedBy(['manual@1'], { a: pay('one') }))).toEqual([])
+  })
+})
+
+describe('a list in version 2', () => {
+  const graph = payListGraph('https://books.example/payouts', payListSettings(), 2)
+  const rows = Array.from({ length: 17 }, (_, at) => ({ id: `inv-${at}`, to: ADA, amount: '1' }))
+
+  it('is split into reports, with a warning for a refused row', async () => {
+    const { result, reports } = await run(graph, { body: [...rows, { id: 'inv-7 ', to: ADA, amount: '1' }] })
+    expect(reports?.map((calls) => calls?.length)).toEqual([16, 1])
+    expect(result.diagnostics.find(({ code }) => code === 'doubtful_input')?.message).toContain(
+      '1 item of the list is not paid. Item “inv-7 ”: Its id is another spelling',
+    )
+  })
+
+  it('fails if every row is refused', async () => {
+    const { result } = await run(graph, { body: [{ id: 'a', wallet: ADA, amount: '1' }] })
+    expect(result).toMatchObject({ ok: false, reason: { message: expect.stringContaining('no value in the field “to”') } })
   })
 })

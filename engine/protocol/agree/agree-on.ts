@@ -9,7 +9,7 @@ import { intermittentValuesOf } from '../evaluate/availability'
 import { outputsOf } from '../evaluate/outputs-of'
 import { missingBrick } from '../evaluate/run-step'
 import { type Observation, observationBodySchema, type SettledRead } from '../observe/observation'
-import { checkVoteSize, explainInvalidVote } from '../observe/vote'
+import { checkVoteSize, explainInvalidVote, maxVoteBytesOf } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
 import type { Absence, Agreement, IdleValue, Shortfall } from './agreement'
 import { conditionsOf } from './conditions-of'
@@ -109,7 +109,7 @@ export function agreeOn({ bundle, catalogue, run, observations, policy, basis, w
       continue
     }
     const types = inputTypesOf(step, bundle)
-    const votes = allVotes.filter(({ inputs }) => isValidVote(inputs, types))
+    const votes = allVotes.filter(({ inputs }) => isValidVote(inputs, types, maxVoteBytesOf(steps, catalogue)))
     const invalidVotes = allVotes.filter((vote) => !votes.includes(vote))
     const verdict = brick.agree(votes, step.config, policy, types, run)
     const remedy = disagreementRemedy(brick)
@@ -175,12 +175,12 @@ const inputTypesOf = (step: BundleStep, { content }: Bundle): InputTypes =>
   Object.fromEntries(Object.entries(step.inputs).map(([port, ref]) => [port, typeOf(content.types[`${ref.node}.${ref.port}`] ?? 'json')]))
 
 /** Whether there is one value of the right type for each wire, within the size limit. Anything else counts as an abstention. */
-function isValidVote(inputs: PortValues, types: InputTypes): boolean {
+function isValidVote(inputs: PortValues, types: InputTypes, maxBytes: number): boolean {
   const ports = Object.entries(types)
   return (
     Object.keys(inputs).length === ports.length &&
     ports.every(([port, type]) => explainInvalidVote(type, Object.hasOwn(inputs, port) ? inputs[port] : undefined) === undefined) &&
-    checkVoteSize(inputs) === undefined
+    checkVoteSize(inputs, maxBytes) === undefined
   )
 }
 

@@ -11,7 +11,7 @@ import { chainOverHttp } from './chain-reads'
 import { recordExchanges } from './exchanges'
 import type { Exchange, ObservationBody, SettledRead } from './observation'
 import { permitOnly } from './permit'
-import { checkVoteSize } from './vote'
+import { checkVoteSize, maxVoteBytesOf } from './vote'
 import { exchangesHash, type Hex, inputHash, stateHash } from './witness'
 
 /** What one worker needs to make its observation. */
@@ -77,7 +77,7 @@ export async function observe({
     const trace = step.part === 'frontier' ? traces[step.id] : undefined
     if (idle.has(step.id) && intermittentValuesOf(steps, catalogue).has(step.id)) values[step.id] = {}
     if (trace?.state !== 'ok') continue
-    const fault = checkVoteSize(trace.inputs)
+    const fault = checkVoteSize(trace.inputs, maxVoteBytesOf(steps, catalogue))
     if (fault) traces[step.id] = { ...trace, state: 'fault', fault: fault.toJSON() }
     else values[step.id] = trace.inputs
   }

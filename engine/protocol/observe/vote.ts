@@ -1,22 +1,34 @@
 import { canonicalJson, Fault, type PortValues, plainValue, refuseValue, type WireType } from '../../../bricks/kit'
 import { MAX_VOTE_DIGITS } from '../../../bricks/kit/agree'
+import { findBrick } from '../../workflow/compile/catalogue'
+import { cachePerPlan } from '../evaluate/per-plan'
 
 /**
  * The max size of one worker’s values at one agree brick, in bytes of canonical JSON. Every member receives the values of all the others.
  */
 export const MAX_VOTE_BYTES = 65_536
 
+/** The same limit in a workflow that pays a list row by row. A thousand rows with only an id, an address and an amount exceed the usual one. */
+export const MAX_PAY_LIST_VOTE_BYTES = 393_216
+
+/** Returns the limit that applies to a plan’s votes. */
+export const maxVoteBytesOf = cachePerPlan((steps, catalogue) =>
+  steps.some(({ brick, version, config }) => findBrick(catalogue, brick, version)?.data?.payList?.(config))
+    ? MAX_PAY_LIST_VOTE_BYTES
+    : MAX_VOTE_BYTES,
+)
+
 /** The max nesting depth of a vote: that of a reply, plus a few levels around it. */
 const MAX_VOTE_DEPTH = 256
 
 /** Returns a fault if the values at one agree brick are too large for an observation set. */
-export function checkVoteSize(values: PortValues): Fault | undefined {
+export function checkVoteSize(values: PortValues, maxBytes: number): Fault | undefined {
   const text = canonicalJson(values)
   // A UTF-16 code unit takes at most three bytes in UTF-8.
-  if (3 * text.length <= MAX_VOTE_BYTES) return undefined
+  if (3 * text.length <= maxBytes) return undefined
   const bytes = new TextEncoder().encode(text).length
-  if (bytes <= MAX_VOTE_BYTES) return undefined
-  return new Fault('vote_too_large', `The values to agree on have ${bytes} bytes; at most ${MAX_VOTE_BYTES} are carried.`, {
+  if (bytes <= maxBytes) return undefined
+  return new Fault('vote_too_large', `The values to agree on have ${bytes} bytes; at most ${maxBytes} are carried.`, {
     remedy: 'Select what is needed with a JSON select, or agree on a Hash of it.',
   })
 }

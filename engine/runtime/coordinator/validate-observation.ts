@@ -5,7 +5,7 @@ import type { basisOf } from '../../protocol/agree/basis'
 import { isOperator, type WorkerCard } from '../../protocol/committee/committee'
 import { exchangeSchema, type ObservationBody, observationSchema } from '../../protocol/observe/observation'
 import { isStorable } from '../../protocol/observe/storable'
-import { MAX_VOTE_BYTES } from '../../protocol/observe/vote'
+import { MAX_VOTE_BYTES, maxVoteBytesOf } from '../../protocol/observe/vote'
 import { exchangesHash, observationHash } from '../../protocol/observe/witness'
 import type { NewRunEvent } from '../../protocol/record/events'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -27,7 +27,7 @@ export function validateObservation(
   member: WorkerCard,
   { run, bundle }: Pick<LoadedRun, 'run' | 'bundle'>,
   basis: ReturnType<typeof basisOf>,
-  deps: Pick<RuntimeDeps, 'recover'>,
+  deps: Pick<RuntimeDeps, 'recover' | 'catalogue'>,
 ): MemberObservation {
   const parsed = responseSchema.safeParse({ ...untrusted, trace })
   const [issue] = parsed.error?.issues ?? []
@@ -36,7 +36,7 @@ export function validateObservation(
   const worker = member.address
   if (body.worker !== worker) throw invalidObservation(`names another worker, ${body.worker}.`)
   if (body.run !== run.id) throw invalidObservation('belongs to another run.')
-  if (isOperator(member)) checkLimits(body, bundle)
+  if (isOperator(member)) checkLimits(body, bundle, maxVoteBytesOf(bundle.content.plan.steps, deps.catalogue))
   const hash = observationHash(body)
   if (deps.recover(hash, signature) !== worker) throw invalidObservation('has an invalid signature.')
   if (body.exchangesHash !== exchangesHash(exchanges)) throw invalidObservation('does not commit to the exchanges that came with it.')
@@ -48,11 +48,11 @@ export function validateObservation(
 }
 
 /** A node’s observation is forwarded to all other nodes, so one that is too large or too deep would make every attest request fail. */
-function checkLimits(body: ObservationBody, { content }: Bundle) {
+function checkLimits(body: ObservationBody, { content }: Bundle, voteBytes: number) {
   if (body.observedAtMs < 0 || body.observedAtMs > MAX_TIME_MS) throw invalidObservation('has an impossible time.')
   if (isDeeper(body, MAX_NODE_BODY_DEPTH)) throw invalidObservation(`is nested more than ${MAX_NODE_BODY_DEPTH} levels deep.`)
-  // One vote for each Agree brick, and as much again for the other fields.
-  const maxBytes = (content.plan.steps.filter(({ part }) => part === 'frontier').length + 1) * MAX_VOTE_BYTES
+  // One vote for each Agree brick, and the usual size of one for the other fields.
+  const maxBytes = content.plan.steps.filter(({ part }) => part === 'frontier').length * voteBytes + MAX_VOTE_BYTES
   if (Buffer.byteLength(JSON.stringify(body)) > maxBytes) throw invalidObservation(`is larger than ${maxBytes} bytes.`)
 }
 

@@ -42,9 +42,12 @@ export function hashCalls(calls: readonly Pick<SafeCall, 'to' | 'value' | 'data'
 /** Whether a key was used by the run that a batch names. For a call that is signed again, that is the run which first signed it. */
 export const isUsedByRun = ({ run }: Pick<SafePayload, 'run'>, record: KeyRecord): boolean => record.run === slice(run, 0, 13)
 
+/** Whether the Safe has marked a used key as done, so that its item is skipped whatever its calls are. */
+export const isMarkedDone = ({ callsHash }: KeyRecord): boolean => hexToBigInt(callsHash) === 0n
+
 /** Compares an item with the record of its key. */
 export function stateOfItem(batch: Pick<SafePayload, 'run'>, { calls }: SafePayload['items'][number], record: KeyRecord): ItemState {
   if (record.atS === 0) return 'unused'
-  if (hexToBigInt(record.callsHash) !== 0n && record.callsHash !== hashCalls(calls)) return 'changed'
+  if (!isMarkedDone(record) && record.callsHash !== hashCalls(calls)) return 'changed'
   return isUsedByRun(batch, record) ? 'own' : 'other'
 }

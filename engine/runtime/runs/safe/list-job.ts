@@ -4,6 +4,7 @@ import type { PreparedRun } from '../load'
 /** One pay list of a run that is choosing its due rows. */
 export interface ListJob {
   run: PreparedRun['run']
+  bundle: PreparedRun['bundle']
   node: string
   list: AccountList
   account: SettleAccount

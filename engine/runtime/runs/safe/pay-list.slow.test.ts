@@ -1,14 +1,18 @@
-import { encodeFunctionData, keccak256, stringToHex } from 'viem'
-import { afterAll, expect, test, vi } from 'vitest'
+import { encodeFunctionData, keccak256, parseEther, stringToHex } from 'viem'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { graphOf, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
+import { openModelDatabase } from '../../chaos/model/database.fixture'
 import { memberTask } from '../../coordinator/member-task'
 import { CHAIN } from '../../coordinator/queue.fixture'
 import { OPERATORS } from '../../coordinator/queue-suite.fixture'
 import { chainOf } from '../../deps'
+import { evmDestination } from '../../destinations/evm'
+import { scanCalls } from '../../fence/scan-loop'
+import { reconcileCalls } from '../../recovery/calls/recall-loop'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { senderKey, signedMessage, started } from '../../testing/webhook.fixture'
@@ -65,7 +69,7 @@ test('rows that cannot be paid hold up only themselves, have one item each, and 
   ])
   const args = [job.account.job, [keccak256(stringToHex('2'))]] as const
   await job.safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args }))
-  await installation.node.finalize()
+  await payments.expire()
   await job.run({ 1: '600', 3: '10' })
   expect([await job.paid(1, 2, 3, 4), await job.openItems()]).toEqual([[600, 0, 10, 5], []])
 })
@@ -94,13 +98,14 @@ test('messages pay their lists without counting a row in flight twice, or paying
 })
 
 test('an upgrade keeps the ids that version 1 has paid, and refuses their other spellings unless ids are case-sensitive', async () => {
-  const job = await openJob({ graph: (safe) => payments.listGraph(safe) })
+  const named = (...args) => ({ ...payments.listGraph(...args), name: 'A feed' })
+  const job = await openJob({ graph: named })
   await job.run([row('inv-7', 1, '20'), row('inv-8', 2, '20')])
-  await job.queue.upgrade(payments.listGraph(job.safe, {}, 2))
+  await job.queue.upgrade(named(job.safe, {}, 2))
   const rows = [row('INV-7', 1, '20'), row('inv-8 ', 2, '20'), row('inv-8', 2, '20')]
   await job.run(rows)
   expect([await job.paid(1, 2), (await job.openItems()).length]).toEqual([[20, 20], 2])
-  await job.queue.upgrade(payments.listGraph(job.safe, { caseSensitiveIds: true }, 2))
+  await job.queue.upgrade(named(job.safe, { caseSensitiveIds: true }, 2))
   await job.run(rows)
   expect([await job.paid(1, 2), await job.reasons()]).toEqual([[40, 20], [expect.stringMatching(/^Item “inv-8 ”/)]])
 })
@@ -139,3 +144,62 @@ test('a run waits while the module cannot be read, and then keeps its rows as it
   await job.run({ 1: '10' })
   expect([await job.paid(1), await job.openItems()]).toEqual([[10], []])
 })
+
+test.each([
+  ['simulated workers', [], 1_000],
+  ['nodes', OPERATORS, 2_000],
+])(
+  '171 recipients, one blocked, through a kill and a restore: 170 once each, one open item (%s)',
+  async (_, operators, firstId) => {
+    const database = await openModelDatabase(
+      installation.engine.settings.databaseUrl,
+      OPERATORS.map(({ address }) => address),
+    )
+    onTestFinished(() => database.close())
+    const [ids, blocked] = [range(171, firstId), firstId + 30]
+    await miner.setCode({ address: payeeOf(blocked), bytecode: '0x5f5ffd' })
+    const rows = ids.map((id) => row(id, id, '0.01'))
+    const settings = { calls: [{ action: 'pay', allowance: '10' }] }
+    await payments.restart()
+    const job = await openJob({ settings, operators })
+    const reopen = () => payments.deploy(job.safe, payments.listGraph(job.safe, settings, 2), operators, job.queue.id)
+    const balances = () => Promise.all(ids.map((id) => job.safe.wallet.client.getBalance({ address: payeeOf(id) })))
+    const [fromMs, backup] = [clock.nowMs(), await database.backUp()]
+
+    // Each engine stops after three of the nine reports.
+    const { deliver } = evmDestination
+    const killed = vi
+      .spyOn(evmDestination, 'deliver')
+      .mockImplementation((engine, loaded, slots, attestations) =>
+        deliver(engine, loaded, slots.slice(0, 3), attestations).then(() => Promise.reject(new Error('Killed.'))),
+      )
+    const untilKilled = ({ queue }) => vi.waitFor(() => expect(queue.step()).rejects.toThrow('Killed.'), { timeout: 120_000 })
+    await job.start(rows)
+    await untilKilled(job)
+    await payments.restart().then(reopen).then(untilKilled)
+    killed.mockRestore()
+    expect((await balances()).filter(Boolean)).toHaveLength(120)
+
+    await payments.pass(2_000)
+    const restored = await payments.restart(async () => {
+      const gap = { fromMs, toMs: clock.nowMs(), terms: backup.terms }
+      await database.restore(backup, gap)
+      return gap
+    })
+    const again = await reopen()
+    await reconcileCalls(restored)
+    await scanCalls(restored)
+    // Nodes account for the calls that they have signed. Otherwise the owner must resume.
+    const fence = (await database.openItems(job.queue.id)).find(({ key }) => key === 'fence')
+    expect(fence !== undefined).toBe(operators.length === 0)
+    if (fence)
+      await installation.engine.dismissOpenItems(installation.owner.key, job.queue.id, { runId: fence.run, slot: fence.slot, resume: true })
+    expect((await again.run(rows)).run).toMatchObject({ status: 'settled', reason: expect.stringContaining('Paid 50 items') })
+    await payments.expire()
+    await again.run(rows)
+    await reconcileCalls(restored)
+    expect(await balances()).toEqual(ids.map((id) => (id === blocked ? 0n : parseEther('0.01'))))
+    expect(await job.reasons()).toEqual([expect.stringContaining(`Item “${blocked}”: Call 1 (send coins) failed`)])
+  },
+  300_000,
+)

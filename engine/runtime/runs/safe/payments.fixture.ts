@@ -3,6 +3,7 @@ import { vi } from 'vitest'
 import { FINALITY_LAG } from '../../../adapters/evm/full-node.fixture'
 import { startLoopback } from '../../../adapters/http/loopback.fixture'
 import { ANCHOR_ADDRESS, SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import type { RestoreGap } from '../../../interfaces'
 import { forwarderAddress } from '../../../protocol/settle/addresses'
 import { formatBatchFile } from '../../../protocol/settle/safe-grant/batch-file'
 import { importBatchFile } from '../../../protocol/settle/safe-grant/builder.fixture'
@@ -34,8 +35,9 @@ export async function openPayments(otherHosts: readonly string[] = []) {
   )
   const suite = await openQueueSuite({ allow: [api.host, ...otherHosts] }, { finalityLag: FINALITY_LAG })
   const { coordinator, query } = suite
-  const { deps, installation, clock } = coordinator
-  const watchers = await startWatchers(deps)
+  const { installation, clock } = coordinator
+  let { deps } = coordinator
+  let watchers = await startWatchers(deps)
   const finalize = async () => installation.node?.finalize()
 
   /** A delivery’s event is searched by its time, so no more blocks are mined at once than are needed. */
@@ -50,11 +52,16 @@ export async function openPayments(otherHosts: readonly string[] = []) {
     payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings }, version)
 
   /** Deploys a workflow whose brick `pay` uses a Safe. By default it pays the API’s list. */
-  async function deploy(safe: TestSafe, graph: Graph = listGraph(safe), operators = OPERATORS) {
-    const queue = await openQueue(coordinator, graph, {
-      ...secondGeneration(operators),
-      targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },
-    })
+  async function deploy(safe: TestSafe, graph: Graph = listGraph(safe), operators = OPERATORS, existing?: Hex) {
+    const queue = await openQueue(
+      { ...coordinator, deps },
+      graph,
+      {
+        ...secondGeneration(operators),
+        targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },
+      },
+      existing,
+    )
     const forwarder = forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment: queue.id })
     const account = accountOf(bundleOf(graph).content, deps.catalogue, 'pay')
     if (!account) throw new Error('The brick “pay” has no Safe.')
@@ -112,6 +119,14 @@ export async function openPayments(otherHosts: readonly string[] = []) {
     ...{ coordinator, deploy, listGraph, query, pass: suite.pass },
     url: installation.anvil.url,
     pass: suite.pass,
+    /** Replaces the engine with one that remembers nothing. `whileDown` may restore the database, and then returns the gap. */
+    async restart(whileDown?: () => Promise<RestoreGap>) {
+      await watchers.stop()
+      const gaps = whileDown ? [await whileDown()] : []
+      deps = { ...deps, gaps, sent: new Map(), workers: { ...deps.workers, ...coordinator.restart() } }
+      watchers = await startWatchers(deps)
+      return deps
+    },
     /** Lets all reports expire in a final block. */
     expire: () => suite.pass(5 * MINUTE_MS).then(finalize),
     close: () => watchers.stop().then(coordinator.close).then(api.close),

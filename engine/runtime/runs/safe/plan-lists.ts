@@ -23,8 +23,8 @@ export async function planLists(
   loaded: PreparedRun,
   agreement: Agreement,
 ): Promise<{ agreement: Agreement; remarks: string[] } | { waitReason: string }> {
-  const { run, terms } = loaded
-  const { content } = loaded.bundle
+  const { run, terms, bundle } = loaded
+  const { content } = bundle
   const hasSafe = content.settlements.some(({ account }) => account)
   const lists = hasSafe ? (await evaluateTail(await tailInputOf(deps, loaded, { ...agreement, dueRows: {} }))).lists : undefined
   if (!lists) return { agreement, remarks: [] }
@@ -38,7 +38,7 @@ export async function planLists(
     const account = accountOf(content, deps.catalogue, node)
     if (!account) throw new Error(`The step ${node} has a list, but no Safe.`)
     const openKeys = await deps.store.openItemKeys(run.deploymentId, `${jobKeyOf(account)}/`)
-    const job: ListJob = { run, node, list, account, openKeys, deadlineMs, isUnique }
+    const job: ListJob = { run, bundle, node, list, account, openKeys, deadlineMs, isUnique }
     let selection: RowSelection
     try {
       selection = await selectRows(deps, job)

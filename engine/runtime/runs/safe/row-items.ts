@@ -1,6 +1,5 @@
-import { hexToBigInt } from 'viem'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
-import { hashCalls } from '../../../protocol/settle/safe-batch/batch'
+import { hashCalls, isMarkedDone } from '../../../protocol/settle/safe-batch/batch'
 import { rowsAt } from '../../../protocol/settle/safe-batch/due-rows'
 import { leaveOutAdvice, markDoneCall } from '../../../protocol/settle/safe-batch/explain'
 import type { HeldRow } from '../../../protocol/settle/safe-batch/fit-rows'
@@ -42,8 +41,7 @@ export async function storeRowItems(
     const row = parseRowKey(key)
     const record = row && records.get(row.key)
     if (!row || !record?.isFinal || heldKeys.has(key)) return false
-    const isMarkedDone = hexToBigInt(record.callsHash) === 0n
-    return row.variant === undefined || isMarkedDone || (row.variant === CHANGED && paidKeys.has(row.key))
+    return row.variant === undefined || isMarkedDone(record) || (row.variant === CHANGED && paidKeys.has(row.key))
   })
   // A run that has reports replaces earlier ones only when it ends.
   if (due.length === 0) closed.push(...coveredBatchKeys(jobKey, [...paid, ...held], openKeys))

@@ -4,10 +4,11 @@ import type { AccountRow, RowRefusal } from '../../../../bricks/kit/definition/a
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import type { Chain } from '../../../interfaces'
 import { forwarderAddress } from '../../../protocol/settle/addresses'
-import { batchOf, hashCalls, stateOfItem } from '../../../protocol/settle/safe-batch/batch'
+import { batchOf, hashCalls, isMarkedDone, stateOfItem } from '../../../protocol/settle/safe-batch/batch'
 import { explainRowRevert } from '../../../protocol/settle/safe-batch/explain'
 import { fitRows, type HeldRow, holdRow, type Simulate, spend } from '../../../protocol/settle/safe-batch/fit-rows'
 import { jobKeyOf, parseRowKey } from '../../../protocol/settle/safe-batch/item-keys'
+import { paymentIdOf } from '../../../workflow/compile/payment-id'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import { intrinsicGas } from '../../relayer/simulate-delivery'
@@ -18,6 +19,7 @@ import { claimSpellings, findRespelled, loadKnownIds } from './known-ids'
 import type { ListJob } from './list-job'
 import { readBudgets } from './read-budgets'
 import { type FinalRecord, readKeys } from './read-module'
+import { explainReusedIds } from './reused-ids'
 
 /** What a run does with the rows of a list. A row that is in no group is on its way in another run, which answers for it. */
 export interface RowSelection {
@@ -55,16 +57,20 @@ export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSe
   ])
   const inFlight = new Map(signed.flatMap(({ key, calls }) => (records.has(key) ? [] : [[key, calls] as const])))
 
+  const hasStateIds = paymentIdOf(job.bundle.content, deps.catalogue, job.node)?.main?.origin === 'state'
   const paid: AccountRow[] = []
   const held: HeldRow[] = []
   const open: AccountRow[] = []
   for (const row of list.rows) {
     const [record, sent, { refusal }] = [records.get(row.key), inFlight.get(row.key), row]
     const state = record ? stateOfItem({ run: run.id }, row, record) : 'unused'
+    const isRepeat = record && state === 'other' && !isMarkedDone(record)
+    const reused = hasStateIds && isRepeat && explainReusedIds(job.bundle, deps.catalogue, job.node, [row.id ?? ''])
     // A run that a restore repeats keeps the rows that it has paid, so that it signs the same reports again.
     if (state === 'own' && !refusal) open.push(row)
+    else if (reused) held.push({ ...row, refusal: reused })
     else if (state === 'own' || state === 'other') paid.push(row)
-    else if (sent && hashCalls(sent) === hashCalls(row.calls)) continue
+    else if (sent && !hasStateIds && hashCalls(sent) === hashCalls(row.calls)) continue
     else if (refusal) held.push({ ...row, refusal })
     else if (state === 'changed') held.push(holdRow(row, CHANGED))
     else open.push(row)

@@ -24,6 +24,7 @@ import * as vote from '@/engine/protocol/observe/vote'
 import * as effectLimits from '@/engine/protocol/record/effect-limits'
 import * as gas from '@/engine/protocol/settle/gas'
 import * as revert from '@/engine/protocol/settle/revert'
+import * as dueRows from '@/engine/protocol/settle/safe-batch/due-rows'
 import { FEE_LIMIT_FACTOR } from '@/engine/protocol/settle/setup-work'
 import * as effectRetry from '@/engine/runtime/coordinator/effect-retry'
 import * as funding from '@/engine/runtime/substrate/funding'
@@ -73,6 +74,11 @@ export const runLimits: LimitTables = {
     ['JSON nesting depth', count(jsonJson.MAX_DEPTH, 'levels'), 'the brick fails'],
     ['digits of a decimal', count(decimalText.MAX_DIGITS), 'the brick fails'],
     ['size of the value that a worker submits for [agreement](concepts.md#how-a-run-works)', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
+    [
+      'size of that value in a workflow that pays a list with version 2 of Safe calls',
+      bytes(vote.MAX_PAY_LIST_VOTE_BYTES),
+      'the brick fails',
+    ],
     ['items of a Loop', count(loop.MAX_ITEMS), 'the brick fails. The Loop’s **Max items** applies if it is lower'],
     ['items of a List', count(readItems.MAX_ITEMS), 'the brick fails'],
     ['rows of a CSV file', count(records.MAX_ROWS), 'the brick fails'],
@@ -120,10 +126,11 @@ export const runLimits: LimitTables = {
   'Chain limits': [
     ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
     [
-      'calls in one report of [Safe calls](contracts.md#payments-and-ordered-calls), including those of items that are already paid',
+      'calls in one report of [Safe calls](contracts.md#payments-and-ordered-calls)',
       count(safeCalls.MAX_CALLS),
-      '`too_many_calls`. Nothing is paid',
+      'a list takes several reports. Version 1 fails with `too_many_calls`, and counts paid items too',
     ],
+    ['reports of one pay list in one run', count(dueRows.MAX_LIST_REPORTS), 'the other items stay open until a later run pays them'],
     ['length of a contract’s revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
     [
       'times that a [chain setup](chains.md#setup-spending-limits) may pay gas for the same transaction',
