@@ -4,8 +4,8 @@ import { sightingSchema } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { UnknownCall } from '../../protocol/record/fence'
 import { RUN_KINDS } from '../../protocol/record/run-status'
-import { triggerOf } from '../../protocol/schedule/due'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
+import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { attemptIdsOf } from '../relayer/written-before-restore'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
@@ -107,5 +107,8 @@ export function repeatedByOf(
   version: Pick<LoadedVersion, 'bundle' | 'terms'>,
 ): CallFacts['repeatedBy'] {
   if (isDeduplicating(catalogue, version)) return 'state'
-  return triggerOf(version.bundle.content, catalogue)?.delivery ? 'sender' : null
+  const step = version.bundle.content.plan.steps.find(({ part }) => part === 'trigger')
+  const delivery = step && findBrick(catalogue, step.brick, step.version)?.trigger?.delivery
+  // A message that is deduplicated by its id comes again under the same run id.
+  return delivery && !delivery.identifiesWork?.(step.config) ? 'sender' : null
 }

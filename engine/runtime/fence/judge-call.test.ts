@@ -35,6 +35,7 @@ test.each([
   ['a message whose reverted call can be redelivered', { ...SENDER, nowMs: 1 }, [{ delivered: false }], 'call_repeats', 1],
   ['a message whose reverted call has expired', SENDER, [{ delivered: false }], undefined, 0],
   ['a payment whose id the chain checks', { ...SENDER, call: { ...call, isKeyed: true } }, [{}], undefined, 0],
+  ['a list that now needs fewer reports', { ...SENDER, call: { ...call, isKeyed: true } }, [{ runId: 'own', slot: 1 }], undefined, 0],
   ['a call that its owner has signed again', { ...SENDER, origin: 'retry' }, [{}], undefined, 0],
 ])('%s', (_, change, others, code, count) => {
   const unknown = others.map((other) => ({ ...lost, ...other }))

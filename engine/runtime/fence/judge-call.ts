@@ -38,7 +38,7 @@ export function judgeCall(facts: CallFacts): { hold?: CallHold; matches: Unknown
   const own = unknown.find(({ runId, slot }) => runId === call.run && slot === call.slot)
   // The anchor ignores a second report in a slot. The run then stores its state, and its delivery is compared like any other.
   if (own?.delivered && (hasWorkId || own.work === call.work)) return { matches: own.work === call.work ? [own] : [] }
-  const earlier = unknown.find((one) => one.delivered && isEarlierAttempt(one, facts))
+  const earlier = unknown.find((one) => one.delivered && !call.isKeyed && isEarlierAttempt(one, facts))
   if (earlier && (hasWorkId || earlier.work === call.work)) return { hold: repeats(facts, earlier), matches: [earlier] }
   const taken = earlier ?? (own?.work === call.work ? undefined : own)
   if (taken) return { hold: idTaken(facts, taken), matches: [] }
