@@ -3,8 +3,8 @@ import type { RunEvent, RunEventData } from './events'
 /** A report whose receiver reverted, in a simulation or in a mined transaction. */
 export type FailedDelivery = RunEventData<'settlement.failed'>
 
-/** The failures of a call whose slot another transaction has used, with a payload that differs or cannot be compared. */
-export const SLOT_TAKEN_CODES: readonly string[] = ['call_differs', 'call_unverified']
+/** The failures of a call whose slot another transaction has used, for work that may not be this run’s. */
+export const SLOT_TAKEN_CODES: readonly string[] = ['call_differs', 'call_unverified', 'run_id_reused']
 
 /** Whether another call has used a failed call’s slot. Members then insist on the run’s state, so only the owner can still have the call made. */
 export const isSlotTaken = (failure: { code?: string | undefined } | undefined): boolean => SLOT_TAKEN_CODES.includes(failure?.code ?? '')

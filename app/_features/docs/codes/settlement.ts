@@ -221,6 +221,13 @@ export const settlementCodes: CodeGroup = {
       remedy:
         'Look the receiver up in a block explorer. If it has received this call, dismiss the open item. Otherwise choose Sign again and declare the call unpaid.',
     },
+    run_id_reused: {
+      title: 'A lost run has made the same call',
+      cause:
+        'A manual run takes its id from its action’s nonce. A run that a restore has lost had this nonce and the same values, so the chain ignored this call.',
+      remedy:
+        'If the same action was submitted again, dismiss the open item. Otherwise start a new run, and let your client read the owner’s next nonce instead of counting.',
+    },
     nonce_taken: {
       title: 'Nonce already used',
       cause: 'Another transaction from the relayer was mined with the same nonce.',

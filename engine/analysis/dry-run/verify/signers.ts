@@ -34,6 +34,7 @@ const UNSENT = {
   [WRITTEN_BEFORE_RESTORE]: RESTORED,
   [ALREADY_ANSWERED]: ANSWERED,
   [ALREADY_PAID]: PAID,
+  run_id_reused: 'A call in this file was not made. The installation states that an earlier run with the same id had made an equal call.',
   call_differs:
     'A call in this file was not made. The installation states that a call with other values had been delivered under this run’s id.',
   call_unverified:

@@ -17,9 +17,10 @@ export async function compareMarkedCall(chain: SubstrateChain, call: SignedCall,
   if (!found) return { verdict: 'unknown', hash: '' }
   const { mark, number } = found
   const verdict = await compareInBlock(chain, number, mark, payload).catch(nullIfPruned)
+  const isOtherReport = mark.observedAtMs !== Number(report.observedAt)
   // Without that extrinsic, the mark’s time identifies the report, unless a lost one may have been dated by the same message or event.
-  const isOwnMark = mark.observedAtMs === Number(report.observedAt) && mark.observedAtMs > lostUntilMs
-  return { verdict: verdict ?? (isOwnMark ? 'same' : 'unknown'), hash: '' }
+  const isOwnMark = !isOtherReport && mark.observedAtMs > lostUntilMs
+  return { verdict: verdict ?? (isOwnMark ? 'same' : 'unknown'), hash: '', isOtherReport }
 }
 
 async function compareInBlock(chain: SubstrateChain, number: number, mark: Mark, payload: Hex): Promise<'same' | 'different' | null> {

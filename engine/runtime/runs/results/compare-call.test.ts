@@ -8,6 +8,7 @@ import { encodeRedeliver, encodeSettle } from '../../../protocol/settle/encode'
 import { isLost } from '../lost-call'
 import { targetReaderOf } from '../target-reader'
 import { compareEvmCall } from './compare-call'
+import { confirmDelivery } from './confirm-delivery'
 
 const word = (number) => numberToHex(number, { size: 32 })
 const [RECEIVER, BATCHER] = [7, 8].map((number) => numberToHex(number, { size: 20 }))
@@ -113,4 +114,15 @@ test('a Safe’s batch is compared by its calls, without their gas', async () =>
   const chain = chainOf(settle(batch(100n, 1), toModule), toModule)
   expect(await verdictOf(chain, callOf(batch(100n, 2), toModule))).toBe('same')
   expect(await verdictOf(chain, callOf(batch(250n, 1), toModule))).toBe('different')
+})
+
+test.each([
+  ['is an open item for a new manual run', {}, { validUntil: 1n }, 'run_id_reused'],
+  ['counts for a manual run if it is its own report', {}, {}, undefined],
+  ['counts for a manual run that was in the backup', { createdMs: 1 }, { validUntil: 1n }, undefined],
+  ['counts for a repeated message', { act: null }, { validUntil: 1n }, undefined],
+])('after a restore, an equal call %s', async (_, change, delivered, code) => {
+  const deps = { chains: new Map([['eip155:7', chainOf(settle(OURS, delivered))]]), gaps: [{ fromMs: 2, toMs: 3 }] }
+  const run = { act: { act: { action: 'run' } }, createdMs: NOW_MS, ...change }
+  expect((await confirmDelivery(deps, { run, terms: { validityMs: 1 } }, callOf(OURS))).failure?.code).toBe(code)
 })

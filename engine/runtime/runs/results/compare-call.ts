@@ -20,6 +20,8 @@ export interface SignedCall {
 export interface CallComparison {
   verdict: 'same' | 'different' | 'unknown'
   hash: string
+  /** Whether the delivered report is known to have been signed at another time. */
+  isOtherReport?: boolean
 }
 
 type HistoryReader = Pick<Chain, 'head' | 'finalAt' | 'block' | 'logs' | 'transaction' | 'receipt'>
@@ -39,9 +41,14 @@ export async function compareEvmCall(chain: HistoryReader, call: SignedCall, los
   if (receiver !== call.report.receiver) return { verdict: 'different', hash }
   const found = await readDeliveryCalldata(chain, { ...event, anchor: call.anchor })
   const isSame = found !== null && workOf(receiver, found.payload) === workOf(receiver, call.payload)
-  if (found?.isDirect) return { verdict: isSame ? 'same' : 'different', hash }
+  const isOtherReport = found !== null && found.validUntil !== BigInt(call.report.validUntil)
+  if (found?.isDirect) return { verdict: isSame ? 'same' : 'different', hash, isOtherReport }
   // Another contract’s calldata may hold a decoy, and pass something else to the anchor.
-  return { verdict: isSame && (lostUntilMs === 0 || (await minedAtMs(chain, hash)) > lostUntilMs) ? 'same' : 'unknown', hash }
+  return {
+    verdict: isSame && (lostUntilMs === 0 || (await minedAtMs(chain, hash)) > lostUntilMs) ? 'same' : 'unknown',
+    hash,
+    isOtherReport,
+  }
 }
 
 /** A Safe’s batch also carries rules and gas limits, which do not change what it pays. */

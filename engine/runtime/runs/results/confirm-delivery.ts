@@ -31,8 +31,18 @@ export async function confirmDelivery(deps: RuntimeDeps, { run, terms }: Prepare
   // A scheduled time after the restore had no earlier run. Any other id may have a lost report, which is deliverable until it expires.
   const isNewId = restoredMs === undefined || (run.turn === null && run.act === null && run.dueMs > restoredMs)
   const comparison = await reader.compareCall(call, isNewId ? 0 : restoredMs + terms.validityMs)
-  return { hash: comparison.hash, failure: failureOfComparison(call, comparison) }
+  const isReused = comparison.isOtherReport && run.act?.act.action === 'run' && restoredMs !== undefined && run.createdMs >= restoredMs
+  return { hash: comparison.hash, failure: failureOfComparison(call, comparison) ?? (isReused ? reusedNonceFailure(call) : undefined) }
 }
+
+/** A client that counts nonces itself gives a new act the id of a lost one. With equal values, the chain cannot tell the two apart. */
+const reusedNonceFailure = ({ chain, report: { slot, receiver } }: SignedCall): FailedDelivery => ({
+  ...{ slot, chain, receiver, sent: false },
+  code: 'run_id_reused',
+  message: `The call to ${receiver} was not made again: a run that the restore has lost had the same action number, and made the same call.`,
+  remedy:
+    'If you have only submitted that action again, dismiss the item. If this is new work, start a new run with the owner’s next nonce.',
+})
 
 /** Describes a delivery that does not count as this call’s. Returns undefined if it does. */
 export function failureOfComparison({ chain, report }: SignedCall, { verdict, hash }: CallComparison): FailedDelivery | undefined {

@@ -13,6 +13,7 @@ const SELECTORS = new RegExp(abi.map((item) => toFunctionSelector(item).slice(2)
 const MAX_EMBEDDED_CALLS = 256
 
 type Delivery = Omit<DeliveryEvent, 'delivered'>
+type AnchorCall = Delivery & { payload: Hex; validUntil: bigint }
 type LoggedDelivery = Delivery & { anchor: Hex; hash: Hex }
 
 /**
@@ -34,24 +35,25 @@ export async function readDeliveryCalldata(chain: Pick<Chain, 'transaction'>, ev
   // A batching contract carries the anchor’s calldata inside its own. If it has two payloads for one slot, either may have been delivered.
   const starts = isDirect ? [2] : [...data.matchAll(SELECTORS)].map(({ index }) => index)
   if (starts.length > MAX_EMBEDDED_CALLS) return null
-  const [payload = null, ...others] = new Set(starts.flatMap((start) => payloadOf(`0x${data.slice(start)}`, event) ?? []))
-  return payload && others.length === 0 ? { payload, isDirect } : null
+  const [first, ...others] = starts.flatMap((start) => callOf(`0x${data.slice(start)}`, event) ?? [])
+  return first && others.every(({ payload }) => payload === first.payload) ? { ...first, isDirect } : null
 }
 
-function payloadOf(data: Hex, expected: Delivery): Hex | undefined {
+function callOf(data: Hex, expected: Delivery): AnchorCall | undefined {
   const call = decodeAnchorCall(data)
   const isSame =
     call?.deployment === expected.deployment &&
     call.run === expected.run &&
     call.slot === expected.slot &&
     call.receiver.toLowerCase() === expected.receiver
-  return isSame ? call.payload : undefined
+  return isSame ? call : undefined
 }
 
-function decodeAnchorCall(data: Hex): (Delivery & { payload: Hex }) | undefined {
+function decodeAnchorCall(data: Hex): AnchorCall | undefined {
   try {
     const { functionName, args } = decodeFunctionData({ abi, data })
-    if (functionName === 'redeliver') return { deployment: args[0], run: args[1], slot: args[2], receiver: args[3], payload: args[6] }
+    if (functionName === 'redeliver')
+      return { deployment: args[0], run: args[1], slot: args[2], receiver: args[3], validUntil: args[5], payload: args[6] }
     const [report, payload] = args
     return keccak256(payload) === report.payloadHash ? { ...report, payload } : undefined
   } catch {
