@@ -3,6 +3,7 @@ import { looksNumeric } from '../kit/confirmed/read-value'
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
 import { ROW_NOTES } from '../kit/pay-list/cells'
+import { isCurrencyName } from '../kit/pay-list/currency'
 import type { Reading } from '../kit/releases/reader-rules'
 import { readRowTimes } from '../kit/tables/row-times'
 import { HOMONYM, isTotalLabel, TOTAL } from '../kit/tables/total-labels'
@@ -35,6 +36,7 @@ export function readPayRows(file: string, config: CsvConfig, fields: readonly st
   const filters = Object.entries(config.where).map(([name, text]) => ({ name, text: text.trim(), at: findColumn(table, name) }))
   const used = [...paid, ...filters.map(({ at }) => at)]
   const readers = table.columns.map((_, at) => documentNumberReader(config.decimalMark, marksOf(table, at), reading))
+  const endsWithCurrency = isCurrencyName(table.columns.at(-1) ?? '')
   const unterminated = /[\r\n"]\s*$/.test(file.slice(-100)) ? undefined : body.at(-1)
   const hasShortRows = table.rows.some(
     (row) => row !== unterminated && row.cells.length < table.columns.length && row.cells.length > Math.max(...paid),
@@ -53,8 +55,10 @@ export function readPayRows(file: string, config: CsvConfig, fields: readonly st
     const problem = damage ?? (respelled && `Row ${number} has “${cells[respelled.at]}” in “${respelled.name}”, not “${respelled.text}”.`)
     const converted = table.columns.map((name, at) => ({ name, at, ...convert(cells[at] ?? '', readers[at], paid.includes(at)) }))
     const written = converted.flatMap(({ name, at, original }) => (original && paid.includes(at) ? [[name, original]] : []))
+    const lacksCurrency = endsWithCurrency && cells.at(-1) === ''
     // An address that is cut off is no longer valid.
-    const isOpen = row === unterminated && used.includes(cells.length - 1) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
+    const isOpen =
+      row === unterminated && (lacksCurrency || used.includes(cells.length - 1)) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
     const added: Record<string, Json> = {
       ...(written.length > 0 && { [ROW_NOTES.written]: Object.fromEntries(written) }),
       ...(problem && { [ROW_NOTES.problem]: problem }),
@@ -74,7 +78,7 @@ function isNoPayment({ cells }: CsvRecord, isNote: boolean, isLast: boolean): bo
   if (filled.some((cell) => /0x[\da-f]{6}/i.test(cell))) return false
   if (TOTAL.test(label) && !HOMONYM.test(label)) return true
   const isBareSum = isLast && filled.length === 1 && cells[0] === '' && /^\W*\d[\d\W]*$/.test(label)
-  return isBareSum || (filled.length <= 2 && (isNote || isTotalLabel(label)))
+  return isBareSum || (filled.length <= 2 && (isNote || (isTotalLabel(label) && cells.includes(''))))
 }
 
 /** Finds 1,200 without quotes. If rows leave off their last cell, such a row is exactly as wide as the header. */

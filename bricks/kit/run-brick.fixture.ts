@@ -30,6 +30,7 @@ interface Given {
   state?: Value
   settled?: readonly SettledValue[] | null
   released?: ReleasedRange
+  workflow?: ExecuteContext<unknown, never>['workflow']
   note?: (choice: string, said: string) => void
 }
 
@@ -55,6 +56,7 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
     },
     settled: given.settled ?? null,
     released: given.released,
+    workflow: given.workflow,
     explain: (reason: string) => reasons.push(reason),
     note: given.note ?? (() => {}),
   }

@@ -34,8 +34,7 @@ function checkComplete(row: Json, confirmed: ConfirmedList | undefined): void {
     throw new Fault('row_damaged', truncate(problem, 300), { remedy: 'Correct the row. A cell that contains the delimiter needs quotes.' })
   const last = writtenCell(row, ROW_NOTES.endsIn)
   if (last === undefined || confirmed?.endsWithoutLineBreak) return
-  const cell = truncate(writtenCell(row, last) ?? '', 60)
-  throw new Fault('row_damaged', `The file ends after “${cell}” without a line break, so this row may be cut off.`, {
+  throw new Fault('row_damaged', `The file ends in its “${truncate(last, 60)}” without a line break, so this row may be cut off.`, {
     remedy: 'End the file with a line break. If its program never writes one, confirm the list in Safe calls.',
   })
 }

@@ -23,6 +23,9 @@ export const codeOf = (text: string): string => CODES.get(foldCurrency(text)) ??
 export const isAccepted = (text: string, accepted: readonly string[]): boolean =>
   accepted.map(foldCurrency).some((one) => one === foldCurrency(text) || one === codeOf(text))
 
+/** Whether a field of this name may state a currency. */
+export const isCurrencyName = (field: string): boolean => [CURRENCY_NAME, ASSET_NAME].some((name) => name.test(lowerCase(field)))
+
 /** Returns the fields in which a row seems to state its currency. They are sorted, because transports reorder a row’s keys. */
 export const currencyFieldsIn = (row: Json): string[] =>
   fieldsIn(row)

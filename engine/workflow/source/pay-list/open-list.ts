@@ -30,7 +30,16 @@ export function openList(
   const format = reader?.fetch && readers.length === 1 ? (sniffFormat(text) === 'json' ? 'json' : 'csv') : (reader?.format ?? 'json')
   const own = reader?.format === format ? reader.node.config : {}
   if (format === 'csv') {
-    const { delimiter, headerRow } = choices
+    // A first row with an address is a payment, which would be lost as the header. A title may name an address too, but no amount.
+    const lacksHeader =
+      own.headerRow === undefined &&
+      /^(?=.*(?:^|[,;\t|])[ "]*0x[\da-f]{40})(?=.*(?:^|[,;\t|])\W*(?!0x)\d)/i.test(
+        text
+          .trimStart()
+          .split(/[\r\n]/, 1)[0]
+          ?.slice(0, 2000) ?? '',
+      )
+    const { delimiter, headerRow = lacksHeader ? 0 : undefined } = choices
     const settings = { ...own, ...(delimiter && { delimiter }), ...(headerRow !== undefined && { headerRow }) }
     const brick = newestBrick(catalogue, READERS.csv.brick)
     const config = brick?.config.safeParse(settings).data

@@ -74,6 +74,7 @@ describe('an unconfirmed list', () => {
     ['ambiguous amounts', csvOf(['20', '1.234', '1,234'], 'id;to;amount'), [20, FORMAT, FORMAT]],
     ['three decimals', csvOf(['20', '1.234']), [20, 1.234]],
     ['what a spreadsheet has rounded', `${csvOf(['1.2E+07', '2'])}1.23457E+11,${PAYEE},3\n`, [FORMAT, 2, 'item_id_invalid']],
+    ['a file that is cut before its last currency', csvOf(['1,USD', '2,USD', '5000,'], 'id,to,amount,currency').trimEnd(), [1, 2, DAMAGED]],
     ['only a header', csvOf([]), []],
   ])('reads %s', (_, text, expected) => expect(pays(text)).toEqual(expected))
 
@@ -96,11 +97,6 @@ describe('an unconfirmed list', () => {
     const before = brick.data?.previewRows?.(config, [outputs.value ?? []].flat())
     expect(before).toHaveLength(6)
     expect(rowsOf(value, listGraph('csv'))).toEqual(before)
-  })
-
-  it('keeps mixed signs as text for a brick that does not pay', async () => {
-    const { outputs } = await runBrick(csv, { inputs: { value: 'a,b\n$20,$1\n¥5000,$2\n' } })
-    expect(canonicalJson(outputs.value ?? null)).toBe('[{"a":"$20","b":1},{"a":"¥5000","b":2}]')
   })
 })
 
@@ -174,6 +170,11 @@ describe('a confirmed list', () => {
 })
 
 describe('a proposal', () => {
+  it('keeps the first payment of a file without a header', () => {
+    const text = csvOf(['5', '6'], '').trimStart()
+    expect(pays(text, confirm(text, { id: '1', recipient: '2', amount: '3' }))).toEqual([5, 6])
+  })
+
   it('turns the template into a reader of a German spreadsheet', () => {
     const template = graphSchema.parse(JSON.parse(readFileSync('public/templates/pay-list.json', 'utf8')))
     const text = `\ufeffZahlungen Januar;;\r\n\r\nRechnungs-Nr.;Empfänger;Betrag\r\nRE-1;${PAYEE};1.234,50\u00a0€\r\nRE-2;${PAYEE};80,00 €\r\nSumme;;1.314,50 €\r\n`

@@ -107,7 +107,7 @@ function proposeEnd(rows: readonly Json[], earlier: ConfirmedList | undefined, c
   if (column !== undefined && lineBreak === undefined)
     questions.push({
       choice: 'lineBreak',
-      text: `The file ends after “${writtenCell(last, column)}” without a line break. Is it always saved like that?`,
+      text: `The file ends with “${writtenCell(last, column) ?? ''}” in “${column}”, without a line break. Is it always saved like that?`,
       options: [
         { label: 'Yes, pay its last row', choices: { lineBreak: false } },
         { label: 'No, it may be cut off', choices: { lineBreak: true } },
