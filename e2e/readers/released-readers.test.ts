@@ -113,7 +113,9 @@ describe.each(CASES)('%s', (_, body, steps, [released, madeFor50df2656, newest])
     expect((await resultOf([['http-fetch', 4, fetch[2]], ...steps], body)).result).toBe(madeFor50df2656)
   })
   test(`gives ${newest} on the newest versions`, async () => {
-    const upgraded = steps.map(([brick, version, config]): Step => [brick, brick === 'list' ? version : version + 1, config])
+    const upgraded = steps.map(
+      ([brick, version, config]): Step => [brick, brick === 'list' ? version : brick === 'csv' && !config?.column ? 5 : version + 1, config],
+    )
     expect(await resultOf([fetch, ...upgraded], body)).toEqual({ result: newest, isOutdated: false })
   })
 })
