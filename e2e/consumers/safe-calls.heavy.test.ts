@@ -90,7 +90,7 @@ describe.each([
     await setPaused(false)
     expect((await job.run()).run.status).toBe('settled')
     expect(await readState()).toEqual({ approved: 0n, deposited: 5_000_000n })
-    expect(await job.openItems(), 'a later deposit does not make up for those').toMatchObject([{ run: 2 }])
+    expect(await job.openItems(), 'a later deposit does not make up for those').toMatchObject([{ run: 1 }, { run: 2 }])
   })
 
   test('an outsider cannot reorder, starve or repeat the calls of a report', async () => {

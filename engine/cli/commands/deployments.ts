@@ -87,7 +87,7 @@ checklist prints the go-live checklist, and exits with 1 while anything on it is
 safe checks on chain what Safes have granted to the deployment, and exits with 1 on any finding. With --json, it prints {ok, id, grants, written}.
 With --out, it writes the files for Safe’s Transaction Builder that apply: setup, move, revoke or approvals. It first checks them against the signed version.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
-retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned.
+retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned, and pays a missed payday.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 resume-calls prints the unknown calls that have put the deployment’s calls on hold, and what the next call would be. With --item, it lifts the hold.
 
@@ -181,7 +181,12 @@ The installation may have withheld an approved version from the nodes. If that v
         remote.client,
         signer,
         { ...selected, values: values.value },
-        item && { run: item.runId, slot: item.slot, ...(values.unpaid && { unpaid: true }) },
+        item && {
+          run: item.runId,
+          slot: item.slot,
+          ...(item.paydayMs !== undefined && { paydayMs: item.paydayMs }),
+          ...(values.unpaid && { unpaid: true }),
+        },
       )
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
       const { runId } = started

@@ -59,7 +59,7 @@ async function readName(file: string | undefined): Promise<string> {
 }
 
 /** The undelivered call that the act `retry` names. */
-type Call = Pick<RetryAct, 'run' | 'slot' | 'unpaid'>
+type Call = Pick<RetryAct, 'run' | 'slot' | 'unpaid' | 'paydayMs'>
 
 /** Drafts an act that sets no terms, and returns the ways to send it. */
 export async function prepareAct(

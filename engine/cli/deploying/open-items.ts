@@ -36,7 +36,7 @@ export function readItemChoice(action: string, { item, until }: { item?: string;
     if (!(untilMs >= 0)) throw new UsageError('--until takes a time in UTC, such as 2026-01-31T12:00:00.000Z.')
     return { untilMs }
   }
-  if (action === 'retry') throw new UsageError('Specify the call or event with --item. “phat deployments items” lists them.')
+  if (action === 'retry') throw new UsageError('Specify the call, event or payday with --item. “phat deployments items” lists them.')
   if (action === 'dismiss') throw new UsageError('Specify --item or --until. “phat deployments items” prints both.')
   return undefined
 }
@@ -96,7 +96,7 @@ async function printOpenItems(client: Client, id: string, json: boolean): Promis
     const retry = !canRetry
       ? ''
       : retryAfterMs === null
-        ? `To retry it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
+        ? `To ${item.paydayMs ? 'pay' : 'retry'} it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
         : `It can be signed again after ${formatTime(retryAfterMs)}${item.needsDeclaration ? ', with --unpaid' : ''}.`
     console.log(`\n${oneLine(`${nameOf(item)}: ${kind}${place}, open since ${formatTime(openedMs)}`)}`)
     for (const line of [reason, remedy, item.holdsCalls ? resumeHint(id) : retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)

@@ -31,13 +31,15 @@ const BACKOFF = 16
 export async function checkPaydays(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
   const nowMs = deps.clock.nowMs()
   const problems = new Map<string, string>()
+  const broken: Paydays['deployment'][] = []
   for (let batch = 0; batch < MAX_BATCHES && !signal?.aborted; batch++) {
-    const due = await deps.store.duePaydays(nowMs, BATCH_SIZE)
+    const due = await deps.store.duePaydays(nowMs, BATCH_SIZE, broken)
     if (due.length === 0) return
     await mapConcurrent([...new Set(due.map(({ deployment }) => deployment))], async (deployment) => {
       try {
         for (const row of due) if (row.deployment === deployment && !signal?.aborted) await checkRow(deps, row, problems)
       } catch (error) {
+        broken.push(deployment)
         deps.log(`The paydays of ${deployment} cannot be checked: ${Fault.from(error).message}`, { deployment })
       }
     })

@@ -15,7 +15,7 @@ const CAUSES: Record<Paydays['cause'], string> = {
   transfer: 'The deployment was recovered after that time.',
 }
 const PAY_REMEDY =
-  'Fix the cause, and choose Pay now: the workflow then runs for that time, and reads its sources again. If nothing is owed, dismiss the item.'
+  'Fix the cause, and choose Pay now: the workflow then runs for that time, and reads its sources again. If nothing is owed, or you have paid it another way, dismiss the item.'
 export const PAY_BY_HAND =
   'If the Safe’s history lacks the payment once all signed reports have expired, pay it another way. Then dismiss the item.'
 

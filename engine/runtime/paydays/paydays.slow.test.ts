@@ -7,11 +7,14 @@ import { LATE_PAYDAYS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
 import { paydayOfItem } from '../../protocol/paydays/late-run'
 import { graphOf } from '../../workflow/compile/safe-calls.fixture'
+import { CHAIN } from '../coordinator/queue.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
+import { chainOf } from '../deps'
 import { newRun } from '../runs/new-run'
 import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
 import { tick } from '../scheduler/tick'
 import { openSafe } from '../testing/safe.fixture'
+import { minerOf } from '../testing/saved-chain.fixture'
 import { checkPaydays } from './check-paydays'
 
 const HOUR_MS = 3_600_000
@@ -33,6 +36,10 @@ const fromTime = (template: string) => ({
 
 /** Deploys an hourly payment of the source’s amount. */
 async function openJob({ nodes = {}, wires = [], owedEachTime = false, operators = [] }) {
+  // Waiting for runs advances only the engine’s clock, so the chain catches up here.
+  await minerOf(payments.url).mine({ blocks: 1 })
+  const lagMs = clock.nowMs() - (await chainOf(deps, CHAIN).head()).timeMs
+  if (lagMs > 0) await minerOf(payments.url).increaseTime({ seconds: Math.ceil(lagMs / 1_000) })
   const safe = await openSafe(payments.url)
   const calls = [{ action: 'transfer', contract: safe.token, decimals: 6, allowance: '1000', to: payeeOf(1) }]
   const settings = { safe: safe.address, job: 'Rent', calls }
@@ -47,6 +54,8 @@ async function openJob({ nodes = {}, wires = [], owedEachTime = false, operators
     },
     ['start.run > fetch.run', 'fetch.body > select.json', 'select.value > agree.value', 'agree.value > pay.amount', ...wires],
   )
+  // The test owner signs upgrades under this name.
+  graph.name = 'A feed'
   const job = await payments.deploy(safe, graph, operators)
   const { id } = job.queue
   await job.setUp()
@@ -120,6 +129,25 @@ test('version 1 owes the times that its id names, but not those of a pause', asy
   await job.queue.act('resume')
   await job.payday('10')
   expect(await job.items()).toMatchObject([{ paydayMs: dueMs }])
+  await job.payday('0', 106)
+  expect(await job.items(), 'the scheduler counts only 100 missed times').toHaveLength(106)
+})
+
+test.each([true, false])('after a restore, only the paydays that the chain does not show are open (with ids: %s)', async (owedEachTime) => {
+  const job = await openJob({ owedEachTime })
+  const backup = await query('select next_ms from trigger_cursor where deployment_id = $1', [job.queue.id])
+  await job.payday('10', 3)
+  const [paidLate, unpaid] = await job.items()
+  await job.pay(paidLate)
+  await query('delete from event where run_id in (select id from run where deployment_id = $1)', [job.queue.id])
+  await query(
+    `set session_replication_role = replica; ${['open_item', 'payday', 'run'].map((table) => `delete from ${table} where deployment_id = '${job.queue.id}'`).join(';')}`,
+    [],
+  )
+  await query('update trigger_cursor set next_ms = $2 where deployment_id = $1', [job.queue.id, backup[0].next_ms])
+  await deps.store.finishRecall({ id: job.queue.id, requests: 0 }, clock.nowMs())
+  await job.payday('0')
+  expect([await job.paid(), await job.items()]).toMatchObject([20, [{ paydayMs: unpaid.paydayMs }]])
 })
 
 test('times that share an id share an item, which a later run closes', async () => {
@@ -153,7 +181,7 @@ test('nodes pay a payday without an id late, but never a second time', async () 
   const repeat = newRun({ ...start, triggerKey: `interval:${item.paydayMs}:retry2` })
   await deps.store.recordRun(repeat)
   expect((await job.finish(repeat.run)).run.reason).toContain('has signed the same payday')
-  expect(actMessage(act.act)).toMatch(`pay a missed payday\nWorkflow: Safe calls\nPayday: ${new Date(item.paydayMs).toISOString()}`)
+  expect(actMessage(act.act)).toMatch(`pay a missed payday\nWorkflow: "A feed"\nPayday: ${new Date(item.paydayMs).toISOString()}`)
 
   await job.payday('5000', 0)
   await job.payday('5000')

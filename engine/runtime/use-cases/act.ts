@@ -40,13 +40,14 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   checkName(ownerAct, name)
   const next = stateAfter(ownerAct.action, seen)
   await checkCatchUp(deps, ownerAct, seen)
+  const atMs = deps.clock.nowMs()
   const isApplied = await commitAct(deps, {
     signed,
     message: actMessage(ownerAct),
-    atMs: deps.clock.nowMs(),
+    atMs,
     balancePha: ownerAct.action === 'close' ? stakePha : 0,
     seen,
-    deployment: { id, stakePha, ...next, nextMs: next.status === 'running' ? await nextDue(deps, id, version) : null },
+    deployment: { id, stakePha, ...next, nextMs: next.status === 'running' ? await nextDue(deps, id, version, atMs) : null },
   })
   return isApplied ? { deployment: id } : act(deps, signed)
 }

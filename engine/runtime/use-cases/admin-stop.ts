@@ -33,7 +33,7 @@ export async function applyAdminOrder(deps: Omit<ActDeps, 'runs' | 'chainReads'>
     atMs,
     catchUp: order.action === 'resume' && order.catchUp === true,
     missesEvents: await missesEvents(deps, seen),
-    nextMs: next.status === 'running' ? await nextDue(deps, id, seen.version) : null,
+    nextMs: next.status === 'running' ? await nextDue(deps, id, seen.version, atMs) : null,
     cancel: why && { code: why.code, reason: why.message, remedy: why.remedy },
   })
   if (outcome === 'stale') return applyAdminOrder(deps, id, order)

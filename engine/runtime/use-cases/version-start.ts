@@ -22,7 +22,7 @@ export const versionStart = ({ store, catalogue }: Pick<CaseDeps, 'store' | 'cat
     return { ...start, trigger: triggerFor(id, 'terms' in act ? act.terms : undefined) }
   })
 
-/** Returns the next due time of a version after now, in Unix ms, or null if its trigger has no schedule. */
-export async function nextDue(deps: Pick<CaseDeps, 'store' | 'catalogue' | 'clock'>, id: Hex, n: number): Promise<number | null> {
-  return requireTrigger((await versionStart(deps, id, n)).trigger).next(deps.clock.nowMs())
+/** Returns the next due time of a version after `atMs`, or null if its trigger has no schedule. */
+export async function nextDue(deps: Pick<CaseDeps, 'store' | 'catalogue'>, id: Hex, n: number, atMs: number): Promise<number | null> {
+  return requireTrigger((await versionStart(deps, id, n)).trigger).next(atMs)
 }

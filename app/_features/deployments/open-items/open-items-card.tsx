@@ -80,7 +80,15 @@ function Item({ item, isRemedyShown, deployment, chains }: Props & { item: OpenI
     <li className="flex gap-x-6 gap-y-2 border-line border-t px-4 py-3 text-xs max-sm:flex-col">
       <div className="flex min-w-0 flex-1 flex-col gap-1">
         <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
-          <Badge tone="bad">{item.holdsCalls ? texts.resume.badge : item.needsDeclaration ? texts.unconfirmed : texts.kinds[kind]}</Badge>
+          <Badge tone="bad">
+            {item.holdsCalls
+              ? texts.resume.badge
+              : item.needsDeclaration
+                ? texts.unconfirmed
+                : item.paydayMs
+                  ? texts.missedPayday
+                  : texts.kinds[kind]}
+          </Badge>
           <TextLink href={`/runs/${runId}`}>{texts.run(runNumber)}</TextLink>
           <TimeAgo atMs={openedMs} className="text-ink-3" />
           {target && (

@@ -17,15 +17,15 @@ import { toast } from '@/app/_ui/overlays/toast'
 import { useNow } from '@/app/_ui/use-now'
 import { openItemTexts } from './texts'
 
-/** Asks the owner’s wallet to sign the act `retry`, which starts a run that signs an expired call again, or retries an event. */
+/** Asks the owner’s wallet to sign the act `retry`, which signs an expired call again, retries an event or pays a missed payday. */
 export function SignAgainButton({
   deployment,
-  item: { runId: run, slot, retryAfterMs, needsDeclaration },
+  item: { runId: run, slot, retryAfterMs, paydayMs, needsDeclaration },
 }: {
   deployment: Deployment
   item: OpenItem
 }) {
-  const texts = { ...openItemTexts.retry, ...(slot < 0 && openItemTexts.retryEvent) }
+  const texts = { ...openItemTexts.retry, ...(slot < 0 && openItemTexts.retryEvent), ...(paydayMs !== undefined && openItemTexts.payLate) }
   const { id, name, owner, instance, status, approvers } = deployment
   const { account, isGone } = useWallet()
   const walletRequest = useWalletRequest()
@@ -38,7 +38,13 @@ export function SignAgainButton({
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
       const expiryMs = expiryOfAct({ action: 'retry' }, approvers, nowMs)
       const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs }
-      const call = { deployment: id, run, slot, ...(needsDeclaration && { unpaid: needsDeclaration }) }
+      const call = {
+        deployment: id,
+        run,
+        slot,
+        ...(paydayMs !== undefined && { paydayMs }),
+        ...(needsDeclaration && { unpaid: needsDeclaration }),
+      }
       setSigning(true)
       const signed = await signAct({ action: 'retry', ...envelope, ...call }, signal).finally(() => setSigning(false))
       const sent = await sendAct({ signed }, approvers, (body) => callApi(routes.runDeployment, { params: { id }, body }))

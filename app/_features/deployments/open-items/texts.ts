@@ -8,6 +8,7 @@ export const openItemTexts = {
   hint: (total: number) => `${formatCount(total)} accepted, but not carried out`,
   failed: 'The open items could not be loaded',
   kinds: { trigger: 'Not handled', call: 'Call not delivered', feed: 'Feed not written' },
+  missedPayday: 'Payday missed',
   unconfirmed: 'Call not confirmed',
   run: (number: number) => `Run ${formatCount(number)}`,
   target: (chain: string) => `on ${chain}`,
@@ -49,6 +50,7 @@ export const openItemTexts = {
       submit: 'Declare unpaid and sign',
     },
   },
+  payLate: { label: 'Pay now', done: 'A new run pays the missed payday', failed: 'The payday is not paid' },
   retryEvent: {
     label: 'Retry',
     notRunning: 'Resume the deployment first.',

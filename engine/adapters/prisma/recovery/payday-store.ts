@@ -33,7 +33,7 @@ export interface PaydayCheck {
 /** Stores what is owed until the chain or the owner closes it. Rows are added in the transactions that move a schedule’s cursor. */
 export interface PaydayStore {
   /** Returns the rows whose run is not in progress, and whose check is due or whose item has closed. */
-  duePaydays(nowMs: number, limit: number): Promise<Paydays[]>
+  duePaydays(nowMs: number, limit: number, exceptDeployments: readonly Hex[]): Promise<Paydays[]>
   /** Replaces a range with its parts. */
   splitPaydays(range: Paydays, parts: readonly Pick<Paydays, 'fromMs' | 'untilMs'>[]): Promise<void>
   /** Stores a check. Times with the same `work` share one item, which closes with any later time. */
@@ -61,11 +61,11 @@ const whereOf = ({ deployment, fromMs, untilMs }: Pick<Paydays, 'deployment' | '
 
 /** Implements `PaydayStore` in Postgres. */
 export const createPaydayStore = (db: Database): PaydayStore => ({
-  duePaydays: async (nowMs, limit) =>
+  duePaydays: async (nowMs, limit, except) =>
     z.array(paydaysSchema).parse(
       await db.$queryRaw`select deployment_id as deployment, version, from_ms::float8 as "fromMs", until_ms::float8 as "untilMs", cause, run_id as run
         from payday p where from_ms <= ${nowMs} and (select status from deployment where id = p.deployment_id) <> 'closed'
-          and (select ended_ms is null from run where id = p.run_id) is not true
+          and deployment_id <> all(${except}::text[]) and (select ended_ms is null from run where id = p.run_id) is not true
           and (check_ms <= ${nowMs} or has_item and (select closed_ms is null from open_item where run_id = p.run_id and slot = -1) is not true)
         order by check_ms, from_ms limit ${limit}`,
     ),
