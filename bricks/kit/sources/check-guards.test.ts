@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { checkGuards } from './check-guards'
+
+const DAY_MS = 86_400_000
+const FRIDAY_MS = Date.parse('2026-03-06T15:00:00Z')
+const check = (time: string, maxAgeDays: number) =>
+  checkGuards({ amount: '1', time }, { confirmed: {}, guards: { maxAgeMs: maxAgeDays * DAY_MS } }, FRIDAY_MS)
+
+test.each([
+  ['a recent time', '2026-03-06T14:00:00Z'],
+  ['Monday’s date on a Friday', '2026-03-09'],
+])('accepts %s', (_, time) => {
+  expect(check(time, 4)).toBe('ok')
+})
+
+test.each([
+  ['a future time of day within the max age', '2026-03-06T20:30:00Z', 4, 'timestamp_in_future'],
+  ['a date that is further ahead than the max age', '2026-03-09', 2, 'timestamp_in_future'],
+  ['a date that is more than a week ahead', '2026-03-16', 30, 'timestamp_in_future'],
+  ['a time that is older than the max age', '2026-03-02T14:00:00Z', 4, 'stale_value'],
+])('refuses %s', (_, time, maxAgeDays, code) => {
+  expect(() => check(time, maxAgeDays)).toThrow(expect.objectContaining({ code }))
+})
