@@ -54,6 +54,26 @@ test('an upgrade that moves a call hides its newer value neither from the instal
   expect(await queue.paid()).toEqual([[7], [20]])
 })
 
+test('an outdated value is not signed again once retention has deleted the newer run', async () => {
+  const graph = rowGraph(deviation, pay)
+  const queue = await openOrders([], { codes: [LOGGING, revertingWith('paused')], graph })
+  const [{ id }] = await queue.send(7).then(queue.finish)
+  await expire()
+  await queue.receivers[1].setCode(LOGGING)
+  const callOnly = (at) => queue.upgrade(graph, { targets: { out: [{ chain: CHAIN, contract: queue.receivers[at].address }] } })
+  await callOnly(1)
+  const [, newer] = await queue.send(20).then(queue.finish)
+  await callOnly(0)
+  await queue.send(40).then(queue.finish)
+  await callOnly(1)
+  await query('delete from state where run_id = $1', [newer.id])
+  await query('update agreement set judged = true where run_id = $1', [newer.id])
+  await query('update run set created_ms = 1, ended_ms = 1 where id = $1', [newer.id])
+  await deps.store.countUsage()
+  expect(await deps.store.deleteRuns(30, clock.nowMs(), 10)).toBe(1)
+  await expect(queue.retry(id, 1)).rejects.toThrow('may have signed a newer value')
+})
+
 test('after a restore, an item closes if a lost version has paid it in another slot', async () => {
   const first = await openHome(coordinator, OPERATORS, installation.owner)
   const queue = await loseCall(rowGraph(pay), first)

@@ -11,6 +11,14 @@ import { policyOfVersion } from './policy'
 interface RetryConflict {
   reason: string
   isSuperseded: boolean
+  /** What to do instead, if trying again cannot help. */
+  remedy?: string
+}
+
+const LATER_RUNS_DELETED: RetryConflict = {
+  reason: 'Retention has deleted later runs, one of which may have signed a newer value.',
+  remedy: 'Check which value the contract holds, have a new run write the current one if needed, and dismiss the item.',
+  isSuperseded: false,
 }
 
 /** Returns why the runs since an expired call forbid signing it again, or undefined if they do not. `version` is the newest version. */
@@ -25,6 +33,7 @@ export async function findRetryConflict(
   const origin = await originOfCall(deps, old, report.slot)
   if (origin.isLatestValue && (await hasNewerCall(deps, old, report.slot, version)))
     return { reason: 'A later run has signed this call with a newer value.', isSuperseded: origin.version === version }
+  if (origin.isLatestValue && (await store.hasDeletedRunAfter(old))) return LATER_RUNS_DELETED
   const { state } = policyOfVersion(catalogue, await loadVersion(deps, old.deploymentId, version))
   if (familyOf(chain) !== 'substrate' || state === 'none' || state === 'last_write') return undefined
   // A Substrate chain records only its last run. After a retry, members would take the undelivered run for delivered, and refuse every run.

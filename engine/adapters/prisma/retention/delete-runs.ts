@@ -17,7 +17,8 @@ const LAST_STATE_MAKER = Prisma.sql`(select (select number from run where id = s
 /**
  * SQL condition: run `r` of deployment `d`, with usage row `u`, may be deleted. The newest run stays because the next one’s number follows
  * from it. A run whose reports may be undelivered stays until a later run has settled and, if there is a state, has replaced it. Nothing can
- * use those reports once the run is pruned, but the newest partly settled run may still hold the last write.
+ * use those reports once the run is pruned, but the newest partly settled run may still hold the last write. A run outlives the retry of
+ * its call, because only that run says whether a newer value replaces the call.
  */
 const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
   r.deployment_id = d.id and r.created_ms < ${beforeMs} and r.ended_ms < ${beforeMs} and not r.pinned and r.number < u.counted
@@ -27,6 +28,7 @@ const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
     or not exists (select from agreement where run_id = r.id))
   and ${isCounted} and not ${isNeeded(nowMs)}
   and (d.status = 'closed' or not exists (select from open_item where run_id = r.id and closed_ms is null))
+  and not exists (select from open_item o join run retry on retry.id = o.retry_run_id where o.run_id = r.id and o.slot >= 0)
   and not exists (select from settlement s join nonce n on (n.chain, n.address, n.nonce) = (s.chain, s.account, s.nonce)
     where s.run_id = r.id and n.status = 'open')`
 

@@ -181,6 +181,27 @@ test('runs are not deleted while they are active, uncounted, or undelivered with
   expect((await store.storageFigures({ days: null, runs: null }, nowMs)).runs).toBe(5)
 })
 
+test('a run whose call was signed again is deleted only after that retry', async () => {
+  const feed = await addRuns('feed', 4, 20 * day)
+  await client.query('update agreement set judged = true; update run set pinned = number = 3')
+  await client.query(
+    `insert into open_item (run_id, slot, deployment_id, run_number, kind, reason, remedy, opened_ms, closed_ms, closed_as, retry_run_id)
+      values ($1, 0, $2, 1, 'call', '', '', 0, 0, 'retried', $3)`,
+    [await runId(feed, 1), feed, await runId(feed, 3)],
+  )
+  await store.countUsage()
+  await store.deleteRuns(10, nowMs, 20)
+  expect(await numbers('select number as n from run order by 1')).toEqual([1, 3, 4])
+  expect(await Promise.all([1, 3, 4].map((number) => store.hasDeletedRunAfter({ deploymentId: feed, number })))).toEqual([
+    true,
+    false,
+    false,
+  ])
+  await client.query('update run set pinned = false')
+  while ((await store.deleteRuns(10, nowMs, 20)) > 0);
+  expect(await numbers('select number as n from run')).toEqual([4])
+})
+
 test('a deployment that never settles loses its failed runs once they are pruned', async () => {
   await addRuns('feed', 4, 20 * day)
   await client.query(

@@ -69,6 +69,8 @@ export interface RunStore {
   lastUndeliveredRun(deployment: Hex, sinceRun: Hex | null): Promise<Hex | null>
   /** Whether a newer run of the same deployment has signed this slot. A retry does not count, because it repeats an older call. */
   hasNewerAttestation(run: Pick<RunRecord, 'deploymentId' | 'number'>, slot: number, version?: number): Promise<boolean>
+  /** Whether retention has deleted a later run of the deployment, which leaves a gap in its run numbers. */
+  hasDeletedRunAfter(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
   /** Whether a newer run of the same deployment blocks later runs, and has not been attested yet. */
   hasNewerRunInProgress(run: Pick<RunRecord, 'deploymentId' | 'number'>): Promise<boolean>
   /** Makes every run with the status `settling` claimable, so that engines check its settlements again. */
@@ -272,6 +274,10 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         [deploymentId, number, slot, version ?? null],
       )
       return rows.length > 0
+    },
+    async hasDeletedRunAfter({ deploymentId, number }) {
+      const text = 'select 1 from run where deployment_id = $1 and number > $2 having max(number) - $2 > count(*)'
+      return (await sql.ask('deleted_run_after', text, [deploymentId, number])).length > 0
     },
     async hasNewerRunInProgress({ deploymentId, number }) {
       // A settling run has signed, so it is already known which state it started from.
