@@ -42,6 +42,12 @@ export function nameOf(watch: PlannedWatch, sighting: Sighting): string {
   return digest === filterDigest(watch) ? name : `${name}:${digest}`
 }
 
+/** Returns the name that an event has whichever place its source has in the watch. It differs from `nameOf` only for the first source. */
+export const nameInSource = (watch: PlannedWatch, sighting: Sighting): string =>
+  watch.kind === 'event' && !watch.requests
+    ? `${nameInAnyBlock(watch, sighting)}:${filterDigest(watch, sighting)}`
+    : nameOf(watch, sighting)
+
 function nameInAnyBlock(watch: PlannedWatch, sighting: Sighting): string {
   const { brick, digest } = watch
   if (sighting.kind === 'event') {
@@ -74,6 +80,13 @@ function filterDigest(watch: EventWatch, sighting?: Sighting): string {
 /** Whether `key` is the key of a sighting’s run, with or without the suffix that is added when a later version takes the run over. */
 export const isKeyOf = (watch: PlannedWatch, sighting: Sighting, key: string): boolean =>
   key.replace(/:v\d{1,9}$/, '') === sightingKey(watch, sighting)
+
+/** Adds its contract to an event that a watch of a single source has queued, because that source may no longer be the first. */
+export function withSourceAddress(watch: PlannedWatch, sighting: Sighting, key: string): Sighting {
+  if (watch.kind !== 'event' || sighting.kind !== 'event' || sighting.log.address) return sighting
+  const placed = (watch.more ?? []).map(({ address }) => ({ ...sighting, log: { ...sighting.log, address } }))
+  return [sighting, ...placed].find((one) => isKeyOf(watch, one, key)) ?? sighting
+}
 
 /**
  * Explains why a sighting does not match a watch, without reading the chain. Returns undefined if it matches. @throws {Fault} if it does

@@ -61,7 +61,7 @@ function graphOf(config, ports) {
   }
 }
 
-test('four nodes run the listed events once each, in chain order, across an upgrade and a reorg', { timeout: 180_000 }, async () => {
+test('four nodes run the listed events once each, in chain order, across upgrades and a reorg', { timeout: 180_000 }, async () => {
   const { deps, clock, installation } = at
   const { engine, owner, anvil, node, settings } = installation
   const chain = settings.homeChain
@@ -118,7 +118,8 @@ test('four nodes run the listed events once each, in chain order, across an upgr
     { contract: b, events: PRICE_SET, where: { price: '>= 10' } },
     { contract: b, events: REPORTED },
   ]
-  const second = versionOf({ moreEvents }, { event: 'text', contract: 'address(evm)', arguments: 'json' })
+  const ports = { event: 'text', contract: 'address(evm)', arguments: 'json' }
+  const second = versionOf({ moreEvents }, ports)
   await engine.deploy({ signed: sign(owner.upgrade(deployment, second.terms, name)), bundleText: second.bundleText, name })
   await pass()
   await poll()
@@ -132,7 +133,18 @@ test('four nodes run the listed events once each, in chain order, across an upgr
   await poll()
   expect(await queued()).toBe(6)
   const runs: Hex[] = []
-  for (let count = 0; count < 6; count++) runs.push(await runNext())
+  // Each of these versions has another first event, while events of the earlier ones are queued.
+  async function watchFirst(first) {
+    const listed = [{ contract: a, events: PRICE_SET }, ...moreEvents]
+    const [{ events: event, ...own }] = listed.splice(first, 1)
+    const { terms, bundleText } = versionOf({ ...own, event, moreEvents: listed }, ports)
+    await engine.deploy({ signed: sign(owner.upgrade(deployment, terms, name)), bundleText, name })
+  }
+  for (const first of [2, 1]) {
+    await watchFirst(first)
+    for (let count = 0; count < 3; count++) runs.push(await runNext())
+  }
+  await watchFirst(0)
 
   const said = await miner.getLogs({ address: sink, fromBlock: 0n })
   const texts = said.map(({ data }) =>

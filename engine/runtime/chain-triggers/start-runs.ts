@@ -3,7 +3,7 @@ import { Fault, type Sighting } from '../../../bricks/kit'
 import type { NextSighting, ScanProblem } from '../../adapters/prisma/store'
 import { HistoryPruned, nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
-import { explainWatchMismatch, isKeyOf, type PlannedWatch } from '../../protocol/chain-watch/sighting'
+import { explainWatchMismatch, isKeyOf, type PlannedWatch, withSourceAddress } from '../../protocol/chain-watch/sighting'
 import { triggerItem } from '../../protocol/record/lost-work'
 import { createLruCache } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
@@ -45,14 +45,15 @@ export function createRunStarter(
   const backoffs = createLruCache<{ backoffMs: number; atMs: number }>(10_000)
 
   async function start(next: NextSighting): Promise<boolean> {
-    const { deployment, version, key, sighting } = next
+    const { deployment, version, key } = next
     const watch = await watchOf(deps, next)
+    const sighting = withSourceAddress(watch, next.sighting, key)
     if (next.isBusy) return false
     if (next.isRepeat) return store.dequeueSighting(next, null)
     if (counts.of(deployment, clock.nowMs()) >= watch.perMinute) return false
     const isLocal = pollSettingsOf(deps, chain)?.local
-    let why = whySkipped(watch, next, clock.nowMs())
-    const input = why || !proofs ? sighting : proofs.inputOf(next, watch)
+    let why = whySkipped(watch, { ...next, sighting }, clock.nowMs())
+    const input = why || !proofs ? sighting : proofs.inputOf({ ...next, sighting }, watch)
     if (!input) return false
     if (!why && !isLocal && watch.kind === 'block' && clock.nowMs() - sighting.block.timeMs > MIN_PRUNABLE_AGE_MS)
       why = await whyPruned(readerOn(chain), sighting)

@@ -1,5 +1,6 @@
 import { numberToHex } from 'viem'
 import { describe, expect, test } from 'vitest'
+import { runIdOf } from '../../protocol/observe/witness'
 import { bindSighting, checkSighting } from './check-sighting'
 import { ACCEPTED, CHAIN, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
 import { checkJournalAge } from './journal-age'
@@ -72,6 +73,36 @@ describe('a sighting that the member looks up', () => {
     expect(await lookUp({ ...second, signedAct: upgradeOf(named, 2) })).toBe(ACCEPTED)
     expect(await lookUp({ ...second, worker: named.prepared.committee.members[1] })).toBe(ACCEPTED)
     expect(await lookUp({ ...second, deployment: taskOf('drawn').deployment })).toBe(ACCEPTED)
+  })
+})
+
+describe('after an upgrade that replaces the first event', () => {
+  const [a, b] = ['a1', 'b2'].map((byte) => ({ address: `0x${byte.repeat(20)}`, topics: [[word('Paid')]], passes: () => true }))
+  const narrowed = { ...a, topics: [...a.topics, [word('me')]] }
+  const watching = (first, ...more) => ({ kind: 'event', brick: 'chain-event', ...first, ...(more.length > 0 && { more }) })
+  const SIGNED = expect.stringMatching(/^This worker has already signed/)
+  function runOf({ address }, triggerKey) {
+    const log = { address, transaction: word('tx'), topics: [word('Paid'), word('me')], data: '0x', nth: 0 }
+    return withRun(named, { triggerKey, input: { kind: 'event', block: { number: 10, hash: word(triggerKey), timeMs: NOW_MS }, log } })
+  }
+
+  test.each([
+    ['the transaction’s other event is signed', [a, b], a, [b, a], b, ACCEPTED],
+    ['it is also signed as the only event', [a, b], a, [b], b, ACCEPTED],
+    ['the former first event is not signed again', [a], a, [b, a], a, SIGNED],
+    ['the new first event is not signed again', [a, b], b, [b], b, SIGNED],
+    ['an event is not signed again under another filter', [a, b], a, [narrowed, b], a, SIGNED],
+  ])('%s', async (_, before, signed, after, next, verdict) => {
+    const deps = nodeDeps()
+    await bindSighting(runOf(signed, 'first'), watching(...before), deps)
+    expect(await verdictOf(bindSighting(runOf(next, 'second'), watching(...after), deps))).toEqual(verdict)
+  })
+
+  test('a binding of an earlier release, which names no event, refuses both', async () => {
+    const deps = nodeDeps()
+    await deps.journal.sign(runIdOf(named.deployment.id, `chain-event:${word('tx')}:0`), named.worker.address, word('old run'), [])
+    expect(await verdictOf(bindSighting(runOf(b, 'second'), watching(b, a), deps))).toEqual(SIGNED)
+    expect(await verdictOf(bindSighting(runOf(a, 'third'), watching(a, b), deps))).toEqual(SIGNED)
   })
 })
 

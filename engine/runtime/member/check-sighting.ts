@@ -1,10 +1,11 @@
-import { Fault, readSighting } from '../../../bricks/kit'
+import { type Hex, zeroHash } from 'viem'
+import { type EventWatch, Fault, readSighting, type SightedLog } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
 import { ARCHIVE_REMEDY, MAX_EVENT_RETRY_AGE_MS, retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { HistoryPruned } from '../../protocol/chain-watch/pruned-history'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { refetch, type SightingMismatch } from '../../protocol/chain-watch/refetch'
-import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../protocol/chain-watch/sighting'
+import { digestOf, nameInSource, nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../protocol/chain-watch/sighting'
 import { maxLifeMs } from '../../protocol/deploy/verify-act'
 import { chainOverHttp } from '../../protocol/observe/chain-reads'
 import { runIdOf } from '../../protocol/observe/witness'
@@ -60,16 +61,40 @@ const faults: Record<SightingMismatch['kind'], (reason: string) => Fault> = {
 /** Binds a worker to attesting only one run per event, even if a reorg moves the event to another block. @throws {Fault} `task_refused`. */
 export async function bindSighting(task: MemberTask, watch: PlannedWatch, deps: MemberDeps): Promise<void> {
   const { run, deployment, prepared } = task
-  const name = nameOf(watch, readSighting(watch.kind, run.input))
-  await bindToRun(task, name, 'signed', deps)
+  const sighting = readSighting(watch.kind, run.input)
+  const [name, ownName] = [nameOf(watch, sighting), nameInSource(watch, sighting)]
+  await bindToRun(task, ownName, 'signed', deps)
+  if (name !== ownName && watch.kind === 'event' && sighting.kind === 'event') await bindFirstSource(task, name, watch, sighting.log, deps)
   if ('node' in deps || !retriesEvent(run.act?.act)) return
   // A retry on a later day has other simulated workers, which their own bindings would not stop.
   const members = prepared.committee.members.map(({ address }) => address)
-  if (await deps.journal.isSignedByOthers(runIdOf(deployment.id, name), members))
-    throw refuse('Another committee has already signed the same event.')
+  for (const one of new Set([name, ownName]))
+    if (await deps.journal.isSignedByOthers(runIdOf(deployment.id, one), members))
+      throw refuse('Another committee has already signed the same event.')
 }
 
-async function bindToRun({ run, deployment, worker }: MemberTask, name: string, verb: string, { journal, clock }: MemberDeps) {
-  const { bound } = await journal.sign(runIdOf(deployment.id, name), worker.address, run.id, [], clock.nowMs())
-  if (bound !== run.id) throw refuse(`This worker has already ${verb} the same event in run ${bound}.`)
+/**
+ * Binds the name that an event has in the first source, which outlasts a change of that source’s filter. If an upgrade puts another source
+ * first, two events of one transaction share that name. A watch of several sources therefore also records which event has taken it.
+ */
+async function bindFirstSource(task: MemberTask, name: string, watch: EventWatch, log: SightedLog, deps: MemberDeps) {
+  const eventName = `${name}/${digestOf([log.address ?? watch.address, log.topics])}`
+  const event = runIdOf(task.deployment.id, eventName)
+  const run = await bindOnce(task, name, task.run.id, deps)
+  if (run === task.run.id) return void (watch.more && (await bindOnce(task, `${name}/event`, event, deps)))
+  // Without that record, the other run may have had this very event.
+  const taken = await bindOnce(task, `${name}/event`, zeroHash, deps)
+  if (taken === zeroHash || taken === event) throw repeatRefusal('signed', run)
+  await bindToRun(task, eventName, 'signed', deps)
 }
+
+async function bindToRun(task: MemberTask, name: string, verb: string, deps: MemberDeps) {
+  const run = await bindOnce(task, name, task.run.id, deps)
+  if (run !== task.run.id) throw repeatRefusal(verb, run)
+}
+
+/** Stores a value under a name in the worker’s journal unless the name has one, and returns the stored value. */
+const bindOnce = async ({ deployment, worker }: MemberTask, name: string, value: Hex, { journal, clock }: MemberDeps): Promise<Hex> =>
+  (await journal.sign(runIdOf(deployment.id, name), worker.address, value, [], clock.nowMs())).bound
+
+const repeatRefusal = (verb: string, run: Hex): Fault => refuse(`This worker has already ${verb} the same event in run ${run}.`)

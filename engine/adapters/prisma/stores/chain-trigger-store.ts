@@ -7,7 +7,7 @@ import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-wat
 import { toStorableJson } from '../../../protocol/observe/storable'
 import { PAYDAY_ITEM_PREFIX } from '../../../protocol/paydays/late-run'
 import { MAX_QUEUE_LENGTH } from '../../../protocol/schedule/queue'
-import type { Database } from '../client'
+import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
 /**
@@ -130,6 +130,13 @@ const blocksSchema = z.array(z.object({ block: hex }))
 const proofsSchema = z.array(z.object({ nodes: z.array(hex) }))
 const booleanSchema = z.tuple([z.object({ out: z.boolean() })])
 
+/**
+ * SQL condition: sighting `s` has the name of sighting `o`, whose run is `r`, only because an upgrade has put another source first. The
+ * fifth part of an event’s key identifies its source.
+ */
+const IS_OTHER_EVENT = Prisma.sql`(split_part(o.key, ':', 5) <> split_part(s.key, ':', 5) and r.input #> '{log,address}' is not null
+  and (r.input #> '{log,address}', r.input #> '{log,topics}') is distinct from (s.input #> '{log,address}', s.input #> '{log,topics}'))`
+
 /** Implements `ChainTriggerStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
 export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
   async followedChains() {
@@ -151,7 +158,7 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
       await db.$queryRaw`select d.id as deployment, d.version, c.since_ms as "sinceMs", s.key, s.name, s.input as sighting, s.until_ms as "untilMs",
           first_turn(d.id) is not null as "isBusy",
           exists (select 1 from sighting o join run r on r.deployment_id = o.deployment_id and r.trigger_key = o.key
-            where o.deployment_id = d.id and o.name = s.name
+            where o.deployment_id = d.id and o.name = s.name and not ${IS_OTHER_EVENT}
               and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id))) as "isRepeat",
           exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MAX_QUEUE_LENGTH}) as "isFull"
         from chain_cursor c join deployment d on d.id = c.deployment_id
