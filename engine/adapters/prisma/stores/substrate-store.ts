@@ -107,9 +107,10 @@ export const createSubstrateStore = (db: Database): SubstrateStore => ({
     })
   },
   async hasUnqueuedRun({ chain, deploymentId }, run, observedAtMs) {
-    // An account refuses a report that is older than its last one. So a waiting retry and a released run with an unsent report count too.
+    // An account refuses a report that is older than its last one. So a retry and a released run with an unsent report count too.
     const rows = await db.$queryRaw`select r.id from run r where r.deployment_id = ${deploymentId} and r.ended_ms is null and r.id <> ${run}
-      and r.created_ms <= ${observedAtMs}::bigint and ((r.status in ('observing', 'attesting') and blocks_later_runs(r))
+      and r.created_ms <= ${observedAtMs}::bigint and ((r.status in ('observing', 'attesting')
+          and (blocks_later_runs(r) or (r.kind = 'call_retry' and r.input->>'chain' = ${chain})))
         or (r.status = 'due' and r.number < (select number from run where id = ${run}))
         or (r.status = 'settling' and not has_only_effects_left(r) and r.wake_ms is not null
           and not exists (select from settlement s where s.run_id = r.id and s.chain = ${chain}))) limit 1`
