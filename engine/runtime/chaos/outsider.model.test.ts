@@ -21,6 +21,7 @@ async function playRound({ scheduled, webhooks }, round) {
     await owner.play(subject, round.webhooks[at].owner)
   }
   if (await engine.run(round.claims, round.crashAfterWrites)) count(tally, 'engine kills')
+  await model.resumeCalls()
   if (round.delaysRelayer) await chain.dropPending()
   for (const [at, subject] of scheduled.entries()) await outsider.play(subject, round.scheduled[at].outsider)
   for (const [at, subject] of webhooks.entries()) if (subject.isDisturbed) await outsider.play(subject, round.webhooks[at].outsider)
@@ -40,6 +41,7 @@ async function resendLost(subject, kinds) {
 async function finishRuns() {
   for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await engine.database.unfinishedRuns()).length > 0; quiet++) {
     await engine.run(Number.POSITIVE_INFINITY)
+    await model.resumeCalls()
     await chain.mine(1)
     await chain.mine(CONFIRMATIONS, quiet === 0 ? 0 : VALIDITY_MS / 2)
   }
@@ -60,6 +62,7 @@ async function payScheduled(scheduled) {
   for (let quiet = 0; quiet < MAX_QUIET_ROUNDS && (await paid()).includes(0); quiet++) {
     for (const [at, times] of (await paid()).entries()) if (times === 0) await scheduler.startRun(scheduled[at])
     await engine.run()
+    await model.resumeCalls()
     await chain.mine(CONFIRMATIONS + 1)
   }
   expect(await paid()).not.toContain(0)
@@ -78,7 +81,7 @@ test.for(sampleBatches(BATCHES))(
       if (startsLocked[at] && subject.isDisturbed !== false) await outsider.setLocked(subject, true)
     await chain.mine(1)
     let restore: Awaited<ReturnType<typeof model.backUp>> | undefined
-    // The manual states that simulated workers may repeat a call which they signed between a backup and its restore.
+    // The outsider may hold back a report that the restore has lost until simulated workers have repeated its call.
     let mayRepeat = []
     for (const [at, round] of rounds.entries()) {
       if (at === backupRound) restore = await model.backUp(subjects)

@@ -14,6 +14,7 @@ import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import type { Graph } from '../../../workflow/graph/graph'
 import { driveRun } from '../../coordinator/drive'
 import { chainOf, type RuntimeDeps } from '../../deps'
+import { scanCalls } from '../../fence/scan-loop'
 import type { TestCoordinator } from '../../member/coordinator.fixture'
 import { drawnRun } from '../../member/drive.fixture'
 import { reconcileCalls } from '../../recovery/calls/recall-loop'
@@ -104,6 +105,7 @@ export async function openModelEngine(coordinator: TestCoordinator, operators: r
     await watchNonces(deps, chain, head, { nonces, settlements: await store.openSettlements(CHAIN) })
     await watchFinality(deps, chain, await store.openSettlements(CHAIN), head)
     await reconcileCalls(deps)
+    await scanCalls(deps)
   }
 
   async function drive(id: Hex) {

@@ -42,6 +42,8 @@ export async function openModel() {
     createWebhookOwner(engine, chain, tally, safe),
   ]
 
+  let restored: (ScheduledSubject | WebhookSubject)[] = []
+
   const signedRuns = async (subject: ScheduledSubject) => new Set((await outsider.collect(subject)).map(({ run }) => run))
 
   return {
@@ -49,6 +51,7 @@ export async function openModel() {
     /** Deploys subjects that take turns in their kind of committee. Each starts its first run, which registers its signers. */
     async deploy(guards: readonly Parameters<typeof scheduler.deploy>[0][], webhooks: readonly WebhookKind[] = []): Promise<Subjects> {
       await engine.forgetRestores()
+      restored = []
       await chain.setAutomine(true)
       const subjects: Subjects = { scheduled: [], webhooks: [] }
       for (const [at, guard] of guards.entries()) subjects.scheduled.push(await scheduler.deploy(guard, COMMITTEES[at % 3] ?? {}))
@@ -79,6 +82,7 @@ export async function openModel() {
         for (const subject of webhooks) await Promise.all([outsider.collect(subject), owner.listItems(subject)])
         const signedSince = await Promise.all(scheduled.map(async (one, at) => (await signedRuns(one)).size > (signed[at]?.size ?? 0)))
         await engine.restore()
+        restored = [...scheduled, ...webhooks]
         for (const { subject, workflow, isPaused, paid, messages, nonce } of saved) {
           const [kept, lost] = [subject.accepted.slice(0, messages), subject.accepted.slice(messages)]
           const hasNodes = subject.committee.committee !== undefined
@@ -96,6 +100,8 @@ export async function openModel() {
         return scheduled.filter(({ terms }, at) => !terms.committee && signedSince[at])
       }
     },
+    /** Has the owners resume the calls that a restore has put on hold. A fence of any other subject stays, and fails the test. */
+    resumeCalls: () => Promise.all(restored.map(owner.resumeCalls)),
     /** Returns what breaks the rule, with the history of each subject that does. */
     async findFaults(webhooks: readonly WebhookSubject[], counts: Tally = {}): Promise<string[]> {
       const reports = webhooks.map(async (subject, at) => {

@@ -97,7 +97,7 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
   }
 
   async function dismissOldest(subject: WebhookSubject) {
-    const [item] = await listItems(subject)
+    const item = (await listItems(subject)).find(({ key }) => key !== 'fence')
     if (!item) return
     await engine.api().dismissOpenItems(subject.owner.key, subject.deployment, { runId: item.run, slot: item.slot })
     subject.dismissed.push(item)
@@ -107,6 +107,10 @@ export function createWebhookOwner(engine: ModelEngine, chain: ModelChain, tally
 
   return {
     listItems,
+    async resumeCalls({ owner, deployment }: Pick<WebhookSubject, 'owner' | 'deployment'>) {
+      const fence = (await database.openItems(deployment)).find(({ key }) => key === 'fence')
+      if (fence) await engine.api().dismissOpenItems(owner.key, deployment, { runId: fence.run, slot: fence.slot, resume: true })
+    },
     async create(
       { payrolls, hasDedupe, isDisturbed, announces = false, prefersSafe }: WebhookKind,
       committee: Partial<DeploymentTerms>,

@@ -1,0 +1,109 @@
+import { copyFileSync, mkdtempSync } from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Hex } from 'viem'
+import { Fault } from '../../../../bricks/kit'
+import { createStore } from '../../../adapters/prisma/store'
+import { createTestDatabase } from '../../../adapters/prisma/test-database'
+import { readerOf } from '../../../protocol/chain-watch/reader'
+import { chainOverHttp } from '../../../protocol/observe/chain-reads'
+import { createCachedChainReader } from '../../chain-triggers/cached-chain-reader'
+import { createChainPoller } from '../../chain-triggers/poll-chain'
+import { createRunStarter } from '../../chain-triggers/start-runs'
+import { chainOf } from '../../deps'
+import { pruneBatch } from '../../maintenance/retention'
+import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
+import { lowerAddress } from '../../relayer/relay'
+import { tick } from '../../scheduler/tick'
+import { CHAIN } from '../model/chain.fixture'
+import { type ModelBackup, openModelEngine } from '../model/engine.fixture'
+import type { LaggingModel } from '../model/lagging-model.fixture'
+import { OPERATORS } from '../model/open-model.fixture'
+import { createOutsider } from '../model/outsider.fixture'
+import type { Acceptance, Job } from './ledger.fixture'
+import { DOWNTIME_DAYS } from './workflows.fixture'
+
+const SETUP_POLL_MS = 400
+/** Timeouts pass in real time, and the result must not depend on the machine’s load. */
+const MEMBER_TIMEOUT_MS = 50_000
+
+/** The acceptances and reports that a database has ever held, by the model’s own count. */
+type Memory = Set<Acceptance | Hex>
+
+export interface Backup {
+  saved: ModelBackup
+  memory: Memory
+}
+
+export type Copy = Awaited<ReturnType<typeof openCopy>>
+
+/** Opens a copy of the installation with a database and a folder of its own. All copies share the keys, the chain and the nodes. */
+export async function openCopy({ coordinator, chain, clock }: LaggingModel, log: (text: string) => void, backup?: Backup) {
+  const { installation } = coordinator
+  const database = backup && (await createTestDatabase())
+  const phatDir = mkdtempSync(path.join(installation.settings.phatDir, 'copy-'))
+  copyFileSync(path.join(installation.settings.phatDir, 'keys.json'), path.join(phatDir, 'keys.json'))
+  const settings = { ...installation.settings, phatDir, ...(database && { databaseUrl: database.url, workersUrl: database.workersUrl }) }
+  const store = createStore(settings.databaseUrl, { connections: 4 })
+  const timeouts = { ...coordinator.deps.timeouts, observeMs: MEMBER_TIMEOUT_MS, attestMs: MEMBER_TIMEOUT_MS }
+  const deps = { ...coordinator.deps, store, timeouts, log }
+  const engine = await openModelEngine({ ...coordinator, deps, installation: { ...installation, settings } }, OPERATORS)
+  if (backup) await engine.restore(backup.saved)
+  const memory: Memory = new Set(backup?.memory)
+  const readerOn = (id: string) => readerOf(chainOverHttp(coordinator.http), id)
+
+  /** The engine’s loops try again after a transient fault, as the next turn does. */
+  function onError(error: unknown) {
+    if (!(error instanceof Fault && (error.retry || error.code === 'original_runs'))) throw error
+    log(error.message)
+  }
+
+  /** A run that registers its signers waits for that transaction, so blocks go on while one is pending. */
+  async function miningSetups<Result>(work: Promise<Result>): Promise<Result> {
+    const ended = Promise.allSettled([work])
+    while (!(await Promise.race([ended, sleep(SETUP_POLL_MS)]))) {
+      const nonces = await store.openNonces(CHAIN, lowerAddress(chainOf(deps, CHAIN).relayer))
+      if (!nonces.some(({ purpose }) => purpose === 'signer_set')) continue
+      await chain.mine(1, 0, 1_000)
+      await engine.monitor()
+    }
+    return work
+  }
+
+  return {
+    ...{ engine, memory, reportsOf: createOutsider(engine, chain).collect },
+    /** The runs of the fences that it has raised. */
+    fences: new Map<Job, Set<Hex>>(),
+    /** Gives the scheduler and the chain triggers one turn. `sinceMs` is the end of the last downtime. */
+    async trigger(sinceMs: number) {
+      await tick(engine.deps(), undefined, Math.max(sinceMs, engine.deps().gaps?.at(-1)?.toMs ?? 0))
+      const poller = createChainPoller(engine.deps(), createCachedChainReader(readerOn(CHAIN)))
+      for (let isBehind = true; isBehind; ) ({ isBehind } = await poller.pollOnce(new Set(), new Map()))
+    },
+    /** Gives the other loops one turn. Returns whether the engine was killed meanwhile. */
+    async work(crashAfterWrites?: number): Promise<boolean> {
+      await createRunStarter(engine.deps(), readerOn, CHAIN)()
+      return miningSetups(engine.run(Number.POSITIVE_INFINITY, crashAfterWrites, onError))
+    },
+    async sendCopies() {
+      await engine.pollNodes()
+      for (const node of await connectedNodes(engine.deps()))
+        await sendCopies(engine.deps(), node, await store.dueCopies([node.address], clock.nowMs(), 100))
+    },
+    /** Applies the strictest retention, and returns how many runs it has deleted. */
+    async prune(): Promise<number> {
+      const countRuns = async () => (await store.runs({ limit: 10_000 })).length
+      const before = await countRuns()
+      await engine.database.markJudged()
+      while (!(await store.countUsage()));
+      while (await pruneBatch(store, { days: 2, runs: null, deleteAfterDays: DOWNTIME_DAYS - 1 }, clock.nowMs()));
+      await store.packRuns(clock.nowMs(), before)
+      return before - (await countRuns())
+    },
+    backUp: async (): Promise<Backup> => ({ saved: await engine.backUp(), memory: new Set(memory) }),
+    async close() {
+      await Promise.all([engine.close(), store.close()])
+      await database?.drop()
+    },
+  }
+}

@@ -1,0 +1,56 @@
+// Which orders an open item accounts for. It must lead the owner to them, so a fence or a general warning accounts for none.
+
+import { paydayOfItem } from '../../../protocol/paydays/late-run'
+import { isSlotTaken } from '../../../protocol/record/failed-deliveries'
+import type { ListedItem } from '../model/database.fixture'
+import type { Copy } from './copy.fixture'
+import { type Job, mentions, type Order } from './ledger.fixture'
+import type { World } from './world.fixture'
+
+const BLOCK_RANGE = /blocks (?:(\d+)|up) to (\d+)/
+const ISO_TIME = /\d{4}-[\d-]+T[\d:.]+Z/
+
+export interface Item extends ListedItem {
+  /** `lost` stands for all requests or events of a period, and `repeat` for a call that equals one which the chain shows. */
+  kind: 'fence' | 'lost' | 'repeat' | 'own'
+  orders: Order[]
+  /** Whether the chain has another call under its run’s id, so that a retry must declare it unpaid. */
+  needsDeclaration?: boolean
+}
+
+/** Returns a job’s open items, as its owner reads them. */
+export async function listItems(world: World, { engine, memory }: Copy, job: Job): Promise<Item[]> {
+  async function read(item: ListedItem): Promise<Item> {
+    if (item.key === 'fence') return { ...item, kind: 'fence', orders: [] }
+    const { run, events } = await engine.api().getRun(item.run)
+    const hasCode = (code: string) => JSON.stringify(events).includes(`"code":"${code}"`)
+    if (hasCode('messages_lost') || hasCode('runs_lost')) {
+      const sinceMs = Date.parse(ISO_TIME.exec(item.reason)?.[0] ?? '')
+      const isLost = ({ accepted }: Order) => accepted.some((one) => one.atMs >= sinceMs && !memory.has(one))
+      return { ...item, kind: 'lost', orders: job.orders.filter(isLost) }
+    }
+    if (hasCode('blocks_left_out')) {
+      const [, first = 0, last = 0] = BLOCK_RANGE.exec(item.reason) ?? []
+      const emitted = await world.eventsIn(job, BigInt(first), BigInt(last))
+      return { ...item, kind: 'lost', orders: job.orders.filter((order) => mentions(emitted, order)) }
+    }
+    const reports = [...job.reports.values()].filter((report) => report.run === item.run)
+    const ownReports = reports.filter(({ redeliver }) => memory.has(redeliver))
+    const shown = JSON.stringify([run.input, item.reason, ownReports.length > 0 ? ownReports : reports])
+    const isAbout = (order: Order) =>
+      mentions(shown, order) ||
+      (job.workflow.work !== 'instalment' && item.reason.includes(String(order.id))) ||
+      order.accepted.some((one) => one.run === item.run && memory.has(one)) ||
+      job.retries.get(item.run)?.includes(order) ||
+      (job.workflow.work === 'payday' && (paydayOfItem(item.key) ?? run.dueMs) === order.owedMs)
+    const needsDeclaration = events.some(({ type, data }) => type === 'settlement.failed' && isSlotTaken(data))
+    return { ...item, needsDeclaration, kind: hasCode('call_repeats') ? 'repeat' : 'own', orders: job.orders.filter(isAbout) }
+  }
+  const items = await Promise.all((await engine.database.openItems(job.deployment)).map(read))
+  for (const { kind, orders } of items) if (kind !== 'lost') for (const order of orders) order.wasListed = true
+  if (items.some(({ kind }) => kind === 'lost' || kind === 'fence')) {
+    const foreign = [...job.reports.keys()].filter((calldata) => !memory.has(calldata)).join()
+    for (const order of job.orders) order.mayLackMessage ||= mentions(foreign, order)
+  }
+  return items
+}

@@ -1,0 +1,26 @@
+import type { Sequence } from './sequences.fixture'
+
+/** Sequences that once broke the rule. */
+export const REGRESSIONS: (Sequence & { name: string })[] = [
+  {
+    name: 'a restore loses payments and an unpaid order, after a missed payday and before the change to operators',
+    finalityLag: 20,
+    jobs: [
+      ['form', 'simulated workers'],
+      ['webhookToSafe', 'simulated workers'],
+      ['newestByInterval', 'simulated workers'],
+      ['newestByInterval', 'simulated workers'],
+      ['payday', 'simulated workers'],
+      ['instalments', 'simulated workers, then nodes'],
+    ],
+    rounds: [
+      { customers: ['order', 'order', 'order', 'order', 'outage', 'order'] },
+      {},
+      { customers: ['order', 'order', 'order', 'none', 'none', 'none'] },
+      { restore: { round: 2 }, customers: ['none', 'none', 'order', 'none', 'none', 'none'] },
+      { customers: ['none', 'none', 'none', 'order', 'none', 'none'] },
+      { customers: ['none', 'order', 'none', 'none', 'none', 'none'], trouble: 'refusals' },
+      { restore: { round: 4 }, owners: ['nameOperators'] },
+    ],
+  },
+]

@@ -1,0 +1,62 @@
+// The rule: each order is paid once or is an open item, a success is reported only for what the chain shows, and calls are held only if
+// the chain has one that the database lacks. What is owed comes from the ledger, and what is paid from the recipients.
+
+import { count } from '../model/ledger.fixture'
+import type { Copy } from './copy.fixture'
+import { listItems } from './items.fixture'
+import { type Job, newOrder } from './ledger.fixture'
+import type { World } from './world.fixture'
+
+/** Counts the runs that reached the chain, and that have a report which only another copy of the installation has had signed. */
+async function countForeignCalls(world: World, { memory }: Copy, { reports }: Job): Promise<number> {
+  const submitted = await world.submittedRuns()
+  return new Set([...reports.values()].flatMap(({ run, redeliver }) => (submitted.has(run) && !memory.has(redeliver) ? run : []))).size
+}
+
+/** Each fence that a copy raises needs a further call that it has not made. */
+export async function checkFence(world: World, copy: Copy, job: Job) {
+  const fence = (await copy.engine.database.openItems(job.deployment)).find(({ key }) => key === 'fence')
+  if (!fence) return
+  const raised = copy.fences.get(job) ?? new Set()
+  if (raised.has(fence.run)) return
+  copy.fences.set(job, raised.add(fence.run))
+  world.note(job, `fence: ${fence.reason}`)
+  if (raised.size > (await countForeignCalls(world, copy, job))) job.faults.add(`Its calls were held without a cause: ${fence.reason}`)
+}
+
+/** An instalment has no number until its run gives it one, so it is checked when that run is settled without an open item. */
+export async function checkInstalments(world: World, copy: Copy, job: Job) {
+  for (const press of job.presses) {
+    if (!copy.memory.has(press) || (await copy.engine.store.run(press.run))?.status !== 'settled') continue
+    if ((await copy.engine.database.openItems(job.deployment)).some(({ run }) => run === press.run)) continue
+    job.presses.delete(press)
+    job.settled.push(press)
+    const paid = (await world.chain.paidIds(job.places.payroll)).length
+    const reported = job.settled.length
+    if (paid < reported) job.faults.add(`${reported} instalments were reported as settled, and ${paid} were paid.`)
+    while (job.orders.length < paid) job.orders.push(newOrder(job.orders.length + 1, press.atMs))
+  }
+}
+
+/** Compares a job’s ledger with the chain, the messages and the open items. Its orders up to `untilMs` have had the time to be paid. */
+export async function checkLedger(world: World, copy: Copy, job: Job, untilMs: number) {
+  const { orders, faults, workflow, places } = job
+  const items = await listItems(world, copy, job)
+  const paidIds = await world.chain.paidIds(places.payroll)
+  const isOwed = (id: number) =>
+    workflow.work === 'instalment' ? id <= job.presses.size + job.settled.length : orders.some((one) => one.id === id)
+  for (const id of paidIds) if (!isOwed(id)) faults.add(`Order ${id} was paid, and was never owed.`)
+  for (const order of orders) {
+    const { id, announcements, isWithdrawn, owedMs } = order
+    const times = await world.timesPaid(job, order)
+    if (times !== 0 && times !== 1) faults.add(`Order ${id} was paid ${times} times.`)
+    if (announcements.size > 1) faults.add(`Order ${id} was announced as ${announcements.size} different payments.`)
+    if (owedMs > untilMs) continue
+    const isOpen = items.some((item) => item.orders.includes(order))
+    if (times === 0 && !isOpen && !isWithdrawn) faults.add(`Order ${id} is neither paid nor an open item.`)
+    const isMessageDue = times === 1 && workflow.wires.includes('pay.delivered tell.run')
+    if (isMessageDue && announcements.size === 0 && !order.wasListed && !order.mayLackMessage)
+      faults.add(`Order ${id} was paid, and its message is neither sent nor an open item.`)
+    if (times === 1 || isOpen) count(world.tally, times === 1 ? 'orders paid once' : 'orders open')
+  }
+}

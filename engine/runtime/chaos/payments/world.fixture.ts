@@ -1,0 +1,94 @@
+import { concat, encodeFunctionData, type Hex, numberToHex, parseEther, toEventSelector } from 'viem'
+import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
+import { quirkyTokenAbi } from '../../../contracts/test/receivers.gen'
+import type { Http } from '../../../interfaces'
+import { openSafe } from '../../testing/safe.fixture'
+import { minerOf, testKey } from '../../testing/saved-chain.fixture'
+import { openLaggingModel } from '../model/lagging-model.fixture'
+import { count, type Tally } from '../model/ledger.fixture'
+import { compilePayroll, payrollAbi } from '../payroll.fixture'
+import { amountOf, fieldsOf, type Job, type Order, recipientOf } from './ledger.fixture'
+import { ORDER_EVENT, type Places, ROUND_MS, START_MS } from './workflows.fixture'
+
+const BLOCK_MS = 6_000
+const TOKEN_UNIT = 1_000_000
+/** This code emits its calldata as the data of `ORDER_EVENT`. */
+const SHOP_CODE = concat(['0x365f5f377f', toEventSelector(ORDER_EVENT), '0x365fa100'])
+const PAYROLL_CODE = compilePayroll()
+
+export type World = Awaited<ReturnType<typeof openWorld>>
+
+/** Opens everything that outlasts a restore: the chain, the Safe, the sources and the receiver of the messages. */
+export async function openWorld(finalityLag: number, tally: Tally) {
+  const jobs: Job[] = []
+  const request: Http['request'] = async ({ url, headers, body }) => {
+    const job = jobs.find(({ places }) => url.startsWith(places.origin))
+    if (!job) throw new Error(`No job uses ${url}.`)
+    const reply = { status: 200, headers: { 'content-type': 'application/json' }, body: '{}', receivedAtMs: clock.nowMs() }
+    if (url.endsWith('/messages')) return receive(job, String(body), headers?.['idempotency-key'] ?? '').then(() => reply)
+    const list = job.orders.filter(({ isWithdrawn }) => !isWithdrawn).map(fieldsOf)
+    const salary = String(100 + (Math.floor(clock.nowMs() / ROUND_MS) % 60))
+    return job.isSourceDown ? { ...reply, status: 404 } : { ...reply, body: JSON.stringify({ list, newest: list.at(-1)?.id, salary }) }
+  }
+  const model = await openLaggingModel({ startMs: START_MS - ROUND_MS, blockTimeMs: BLOCK_MS, finalityLag, sources: { request } })
+  const { chain, clock, installation } = model
+  const miner = minerOf(installation.anvil.url)
+  const safe = await openSafe(installation.anvil.url)
+  await safe.wallet.send({
+    to: safe.token,
+    data: encodeFunctionData({ abi: quirkyTokenAbi, functionName: 'mint', args: [safe.address, 10n ** 15n] }),
+  })
+  const submitted = new Set<string>()
+
+  const note = (job: Job, text: string) => void job.log.push(`${new Date(clock.nowMs()).toISOString().slice(8, 19)} ${text}`)
+
+  /** Reads from the recipient’s side how often an order has been paid. A wrong amount gives a fraction. */
+  async function timesPaid({ workflow, places }: Job, order: Order): Promise<number> {
+    if (!workflow.transfers) return (await chain.paidIds(places.payroll)).filter((id) => id === order.id).length
+    const held = await chain.reader.readContract({
+      address: safe.token,
+      abi: quirkyTokenAbi,
+      functionName: 'balanceOf',
+      args: [recipientOf(order)],
+    })
+    return Number(held) / TOKEN_UNIT / amountOf(order)
+  }
+
+  async function receive(job: Job, body: string, key: string) {
+    const id = Number(/Paid ([\d,]+)/.exec(body)?.[1]?.replaceAll(',', ''))
+    const order = job.orders.find((one) => one.id === id)
+    note(job, `message: Paid ${id}`)
+    count(tally, 'success messages')
+    order?.announcements.add(key)
+    if (!order || (await timesPaid(job, order)) === 0) job.faults.add(`Order ${id} was announced as paid, and was not paid.`)
+  }
+
+  return {
+    ...{ ...model, jobs, safe, tally, note, timesPaid },
+    async createPlaces(): Promise<Places> {
+      const addressOf = (name: string): Hex => `0x${testKey(`${name} ${jobs.length}`).slice(-40)}`
+      const [payroll, shop] = [addressOf('payroll'), addressOf('shop')]
+      await miner.setCode({ address: payroll, bytecode: PAYROLL_CODE })
+      await miner.setCode({ address: shop, bytecode: SHOP_CODE })
+      return { origin: `https://job-${jobs.length}.example.com`, safe: safe.address, token: safe.token, payroll, shop }
+    },
+    emitOrder: ({ places }: Job, { id }: Order) => chain.send(places.shop, numberToHex(id, { size: 32 }), true),
+    /** Returns the data of a job’s events in a range of blocks. */
+    eventsIn: async ({ places }: Job, fromBlock: bigint, toBlock: bigint) =>
+      (await chain.reader.getLogs({ address: places.shop, fromBlock, toBlock })).map(({ data }) => data).join(),
+    setAboveThreshold: ({ places }: Job, isAbove: boolean) =>
+      miner.setBalance({ address: places.shop, value: isAbove ? parseEther('2') : 0n }),
+    /** Makes the token and every payroll refuse payments from the next block on, or accept them again. */
+    async setRefusing(isRefusing: boolean) {
+      await chain.send(safe.token, encodeFunctionData({ abi: quirkyTokenAbi, functionName: 'setReply', args: [isRefusing ? 2 : 0] }), true)
+      for (const { places } of jobs)
+        await chain.send(places.payroll, encodeFunctionData({ abi: payrollAbi, functionName: 'setLocked', args: [isRefusing] }), true)
+    },
+    /** Returns the topics of all events that the anchor has been seen to emit, even if a reorg has removed them. They include run ids. */
+    async submittedRuns(): Promise<ReadonlySet<string>> {
+      for (const { topics } of await chain.reader.getLogs({ address: ANCHOR_ADDRESS, fromBlock: 0n }))
+        for (const topic of topics) submitted.add(topic)
+      return submitted
+    },
+  }
+}
