@@ -48,9 +48,8 @@ export const substrateDestination: Destination = {
   async deliver(deps, loaded, slots) {
     const missing = slots.find(({ report }) => !deps.substrateChains.has(report.chain))
     if (missing) return waitFor(unknownChainFault(missing.report.chain))
-    const first = slots[0] ? await findFirstDelivery(deps, loaded, slots[0].report).catch((error: unknown) => Fault.from(error)) : null
-    if (first instanceof Fault) return waitFor(first)
-    const events = slots.flatMap((slot) => unsentEventOf(deps, loaded, slot, first !== null) ?? [])
+    const events = await listUnsentEvents(deps, loaded, slots).catch((error: unknown) => Fault.from(error))
+    if (events instanceof Fault) return waitFor(events)
     if (events.length > 0) await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
     const reports = slots.map(({ report }) => report).filter(({ slot }) => !events.some(({ data }) => data.slot === slot))
     await deps.store.queueSettlements(
@@ -85,11 +84,20 @@ export const substrateDestination: Destination = {
   watch: watchSubstrateChains,
 }
 
+async function listUnsentEvents(deps: RuntimeDeps, loaded: PreparedRun, slots: readonly SlotResult[]) {
+  const first = slots[0] ? await findFirstDelivery(deps, loaded, slots[0].report) : null
+  return (await Promise.all(slots.map((slot) => unsentEventOf(deps, loaded, slot, first !== null)))).flatMap((event) => event ?? [])
+}
+
 /** Returns the event of a report that must not be sent. `wasDelivered` says whether the chain delivered its run before a restore. */
-function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean) {
+async function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean) {
   const { slot, chain, receiver, payload } = result.report
-  if (wasDelivered && !readCallPayload(payload)?.onBehalfOf)
+  const call = readCallPayload(payload)
+  if (wasDelivered && !call?.onBehalfOf) {
+    const failure = call && (await confirmDelivery(deps, loaded, result.report)).failure
+    if (failure) return { type: 'settlement.failed', data: failure } as const
     return { type: 'settlement.skipped', data: { slot, chain, receiver, hash: '', isRelayed: true } } as const
+  }
   const data = refusalOf(deps, loaded, result, wasDelivered)
   return data && ({ type: 'settlement.failed', data } as const)
 }

@@ -18,7 +18,7 @@ export async function findDelivery(deps: RuntimeDeps, loaded: PreparedRun, resul
   if (!isDelivered && !delivery.isFeed) return null
   const own = isDelivered && (await findOwnTransaction(deps, result))
   if (own) return { hash: own }
-  if (isDelivered && needsComparison(loaded, report)) return confirmDelivery(deps, loaded, report)
+  if (needsComparison(loaded, report)) return confirmDelivery(deps, loaded, report)
   // A feed’s state shows only its latest write, so an earlier write can only be found by its event.
   const hash = await findDeliveryHash(chain, runRef, delivery, final)
   return hash || isDelivered ? { hash: hash ?? '' } : null

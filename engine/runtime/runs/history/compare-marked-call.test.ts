@@ -8,6 +8,7 @@ import { encodePayload } from '../../../../bricks/substrate-call/encode'
 import { encodeMark } from '../../../protocol/polkadot/feed-value'
 import { callOfIntent } from '../../../protocol/polkadot/intent-call'
 import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
+import { substrateDestination } from '../../destinations/substrate'
 import { recordMarkedRun } from '../../substrate/settlements'
 import * as load from '../load'
 import { compareMarkedCall } from './compare-marked-call'
@@ -64,4 +65,16 @@ test.each([
 
 test('a mark’s time proves nothing if a restore may have lost a report of that time', async () => {
   expect(await compareMarkedCall(chainOf([OURS], pruned), call, 701)).toMatchObject({ verdict: 'unknown' })
+})
+
+test.each([
+  ['delivered if its call is the same', OURS, { type: 'settlement.skipped' }],
+  ['failed if its call differs', OTHER, { type: 'settlement.failed', data: { code: 'call_differs' } }],
+])('a message that is repeated after a restore is not sent, and counts as %s', async (_, payload, event) => {
+  const store = { advance: vi.fn(async () => true), queueSettlements: vi.fn() }
+  const substrateChains = new Map([[call.chain, chainOf([payload])]])
+  const deps = { store, clock: { nowMs: () => 0 }, chains: new Map(), substrateChains, gaps: [{ fromMs: 500, toMs: 900 }] }
+  const run = { id: report.run, turn: 'active', triggerKey: 'message', dueMs: FINAL }
+  await substrateDestination.deliver(deps, { run, terms: { validityMs: 1 } }, [{ report: { ...report, ...repeated } }])
+  expect([store.advance.mock.calls, store.queueSettlements.mock.calls]).toMatchObject([[[{ events: [event] }]], [[[], 0]]])
 })
