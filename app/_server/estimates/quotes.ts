@@ -79,8 +79,6 @@ export async function quote(
   const running = before && { bundle: readBundle(before.text), terms: before.act.terms }
   await checkQuotedTerms(content, requested, running?.terms)
   const replacesOwner = before !== null && owner !== null && owner.key !== before.act.owner
-  // A new owner keeps the stored bundle, even if this release compiles its graph to another.
-  if (!replacesOwner) await checkTokenDecimals({ chains: engine.chains, catalogue }, { id: bundleId, content }, running?.bundle)
   const seals = await quoteSeals(content, requested, running?.terms, { deploymentId: deployment, replacesOwner })
   const carried = carriesState && deployment && (await canCarryState(deployment, content, requested)) ? { carriesState } : {}
   const terms = { ...requested, ...seals, ...carried }
@@ -137,6 +135,10 @@ export async function quote(
     engine.groupGas(terms),
     checkDraftGrants(known, terms, () => content),
   ])
+  // A new owner keeps the stored bundle, even if this release compiles its graph to another.
+  // A version with too much to read for a quote is checked once it is signed.
+  if (!replacesOwner && !grants.isOverReadLimit)
+    await checkTokenDecimals({ chains: engine.chains, catalogue }, { id: bundleId, content }, running?.bundle)
   const checks = checked.map(({ check }) => check)
   const costs = costsOf(
     {

@@ -29,6 +29,7 @@ import { countReads, readGrantState, readSafeFacts } from './read-safe'
 export interface CheckedGrants {
   forwarder: Hex | null
   reviews: GrantReview[]
+  isOverReadLimit?: boolean
 }
 
 /** Whether a version makes calls from a Safe. */
@@ -89,7 +90,11 @@ async function checkJobs(
       return { ...job, chainName, facts: null, isOverReadLimit: true }
     }),
   )
-  return { forwarder, reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }) }
+  return {
+    forwarder,
+    isOverReadLimit: readsLeft < 0,
+    reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }),
+  }
 }
 
 /** Concurrent callers share one check, because anyone with a read-only link can ask for it. */
