@@ -11,6 +11,7 @@ import { nextAttemptMs } from '../async/retry-schedule'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { crashAfter } from '../runs/crash-point'
+import { isLastWrite } from '../runs/end-facts'
 import { finishByEffects, finishIfSettled, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
@@ -114,11 +115,12 @@ interface Attempt {
 }
 
 /** Stores the result of an attempt. Returns the time of the next retry, or null if the effect is done or given up. */
-async function saveAttempt(deps: RuntimeDeps, { run, bundle }: PreparedRun, result: Attempt | null): Promise<number | null> {
+async function saveAttempt(deps: RuntimeDeps, loaded: PreparedRun, result: Attempt | null): Promise<number | null> {
   if (!result) return null
   const { effect, event } = result
-  const items = itemsOfEffects({ run, bundle }, [effect])
-  await advanceRun(deps, { run: run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...items })
+  const isLast = effect.status === 'failed' && (await isLastWrite(deps, { loaded, outcome: await outcomeOf(deps, loaded) }))
+  const items = itemsOfEffects(loaded, [effect], isLast)
+  await advanceRun(deps, { run: loaded.run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...items })
   return effect.nextMs ?? null
 }
 

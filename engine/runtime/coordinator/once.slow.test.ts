@@ -120,6 +120,12 @@ test('a message that is refused at once is left to the next run, and one that is
   }
   await expect.poll(statusLater, { timeout: 30_000 }).toBe('failed')
   expect(await countItems()).toBe(1)
+
+  await engine.dismissOpenItems(installation.owner.key, deployment, { openedUntilMs: Number.MAX_SAFE_INTEGER, total: 1 })
+  expect(await countItems()).toBe(0)
+  await engine.resendEffect(installation.owner.key, next, 'tell')
+  await expect.poll(statusLater, { timeout: 30_000 }).toBe('failed')
+  expect(await countItems()).toBe(1)
 })
 
 test('a write that a failed brick has blocked is an open item if another one was delivered', async () => {

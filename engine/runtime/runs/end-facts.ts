@@ -45,15 +45,16 @@ export async function loadEndFacts(
   const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
   const effects = mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : []
   const isEventRetry = retriesEvent(run.act?.act)
+  const signedFacts = signed && (await loadSignedFacts(deps, signed, change))
   // A retried event must not supersede the item of a later event in its block.
   const tieBreakMs = isEventRetry && signed ? 1 : 0
   return {
     ...{ run, end, why, policy, hasEffectSteps },
     watch: trigger?.watch?.kind,
-    effectItems: itemsOfEffects({ run, ...version }, effects).openItems ?? [],
+    effectItems: itemsOfEffects({ run, ...version }, effects, signedFacts?.isLastWrite).openItems ?? [],
     sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
     isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
-    signed: signed && (await loadSignedFacts(deps, signed, change)),
+    signed: signedFacts,
   }
 }
 
@@ -82,7 +83,11 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
 }
 
 /** Whether a brick such as Only once passes nothing on after this run. Its state is stored with the end, or was stored earlier. */
-async function isLastWrite({ catalogue, store }: Deps, { loaded: { run, bundle }, outcome }: SignedRun, { states }: Partial<RunChange>) {
+export async function isLastWrite(
+  { catalogue, store }: Deps,
+  { loaded: { run, bundle }, outcome }: Pick<SignedRun, 'loaded' | 'outcome'>,
+  { states }: Partial<RunChange> = {},
+) {
   const trackers = writeTrackersOf(bundle.content.plan.steps, catalogue).filter(({ writesOnce }) => writesOnce)
   const made = [...outcome.reports.flatMap(writesOf).map(({ node }) => node), ...dueEffects(bundle, outcome.traces)]
   const finished = trackers.filter(({ outputs }) => outputs.some((output) => made.includes(output)))

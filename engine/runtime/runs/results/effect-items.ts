@@ -10,14 +10,16 @@ const RESEND_REMEDY = 'Fix the cause, then choose Send again on the run’s page
 /**
  * Returns the change that opens an item for each given-up effect which no later run makes up for. That can happen long before or after the
  * run’s end, so each effect has a slot of its own. `advance_run` removes the item by its key when the effect succeeds.
+ * With `isLastWrite`, a brick such as Only once counts the run’s effects as sent.
  */
 export function itemsOfEffects(
   { run, bundle }: { run: Pick<RunRecord, 'kind'>; bundle: Pick<Bundle, 'content'> },
   effects: readonly Pick<EffectChange, 'step' | 'status' | 'detail' | 'remedy'>[],
+  isLastWrite = false,
 ): Pick<RunChange, 'openItems' | 'itemScope'> {
   const openItems = bundle.content.plan.steps.flatMap(({ id }, index): NewOpenItem[] => {
     const effect = effects.find(({ step }) => step === id)
-    if (effect?.status !== 'failed' || !(RUN_KINDS[run.kind].hasOwnInput || dependsOnWrite(bundle, effect))) return []
+    if (effect?.status !== 'failed' || !(isLastWrite || RUN_KINDS[run.kind].hasOwnInput || dependsOnWrite(bundle, effect))) return []
     const texts = { reason: `“${id}” failed: ${effect.detail ?? ''}`, remedy: effect.remedy || RESEND_REMEDY }
     return [{ kind: 'trigger', slot: FIRST_EFFECT_SLOT + index, key: `effect/${id}`, ...texts }]
   })
