@@ -41,7 +41,7 @@ export async function watchFinality(
     const missing = confirmations - Number(head.number - blockNumber)
     const canonicalHash = missing > 0 ? undefined : (await chain.block(blockNumber))?.hash
     if (canonicalHash === blockHash) {
-      await markFinal(deps, settlement, Number(blockNumber))
+      if (await markFinal(deps, settlement, Number(blockNumber))) await finishIfSettled(deps, settlement.run)
       confirmed.add(settlement)
       continue
     }
@@ -72,16 +72,20 @@ async function watchChainFinality(
     hashes.set(number, known)
     return known
   }
+  const unfinished = new Set<Hex>()
   const waits = await Promise.all(
     included.map(async (settlement) => {
       const { blockNumber, blockHash } = settlement
       if (blockNumber === null || blockNumber > final.number) return true
       const canonicalHash = await hashOf(blockNumber)
-      if (canonicalHash === blockHash) await markFinal(deps, settlement, Number(blockNumber))
-      else if (canonicalHash !== undefined) await recheckSettlement(deps, settlement)
+      if (canonicalHash === blockHash) {
+        if (await markFinal(deps, settlement, Number(blockNumber))) unfinished.add(settlement.run)
+      } else if (canonicalHash !== undefined) await recheckSettlement(deps, settlement)
       return canonicalHash !== blockHash
     }),
   )
+  // Finishing a run looks at all of its reports, and those of a pay list become final together.
+  await Promise.all([...unfinished].map((run) => finishIfSettled(deps, run)))
   const settling = open.length - included.length + waits.filter(Boolean).length
   if (!waits.includes(true)) return { settling, finalInMs: null, overdue: null }
   const finalInMs = nextCheckDelayMs(chain, oldest - final.number)
@@ -118,15 +122,16 @@ function nextCheckDelayMs({ settings: { blockTimeMs, finality } }: Chain, behind
   return Math.min(finality.tag === 'latest' ? behindMs : Math.max(behindMs / 8, blockTimeMs), MAX_POLL_DELAY_MS)
 }
 
-async function markFinal(deps: RuntimeDeps, settlement: SettlementRecord, block: number) {
+/** Returns whether the caller must try to finish the settlement’s run. */
+async function markFinal(deps: RuntimeDeps, settlement: SettlementRecord, block: number): Promise<boolean> {
   const { run, slot, txHash } = settlement
   const change: Pick<RunChange, 'settlement' | 'events'> = {
     settlement: { slot, from: ['included'], status: 'final' },
     events: [{ type: 'settlement.final', data: { slot, hash: txHash ?? '0x', block } }],
   }
-  if (await finishSingleReport(deps, settlement, change)) return
+  if (await finishSingleReport(deps, settlement, change)) return false
   // If the call failed and the anchor stored it, the coordinator ends the run, because it first checks whether the call can be redelivered.
   const isStoredUndelivered = settlement.delivered === false
   await advanceRun(deps, { run, from: ['settling'], ...change, ...(isStoredUndelivered && { wakeMs: deps.clock.nowMs() }) })
-  if (!isStoredUndelivered) await finishIfSettled(deps, run)
+  return !isStoredUndelivered
 }

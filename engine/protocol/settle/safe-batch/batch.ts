@@ -6,9 +6,15 @@ import type { SettleAccount } from '../../../../bricks/kit'
 import { decodeSafePayload, type SafeCall, type SafePayload } from '../../../../bricks/kit/safe/payload'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 
+const batches = new WeakMap<object, SafePayload | undefined>()
+
 /** Returns the batch that a report carries, or undefined if its receiver is not the Safe module. */
-export const batchOf = ({ receiver, payload }: { receiver: string; payload: Hex }): SafePayload | undefined =>
-  receiver === SAFE_CALLS_ADDRESS ? decodeSafePayload(payload) : undefined
+export function batchOf(report: Readonly<{ receiver: string; payload: Hex }>): SafePayload | undefined {
+  if (report.receiver !== SAFE_CALLS_ADDRESS) return undefined
+  // A pay list has many reports, and each step of its run looks at all of them.
+  if (!batches.has(report)) batches.set(report, decodeSafePayload(report.payload))
+  return batches.get(report)
+}
 
 /** Whether the chain carries out each item of a batch only once. */
 export const isKeyed = (batch: SafePayload | undefined): batch is SafePayload =>

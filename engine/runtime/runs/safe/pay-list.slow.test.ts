@@ -65,7 +65,7 @@ test('rows that cannot be paid hold up only themselves, have one item each, and 
   expect(await job.reasons()).toEqual([
     expect.stringMatching(/^Item “1”: The same id was used before .* Send 602 /),
     expect.stringMatching(`^Item “2”: It needs 600, and the allowance has 395 left. Not carried out: Send 600 .* to ${payeeOf(2)}`),
-    expect.stringMatching(/^Item “3”, call 1/),
+    expect.stringMatching(/^Item “3”: .*“ten”/),
   ])
   const args = [job.account.job, [keccak256(stringToHex('2'))]] as const
   await job.safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args }))
