@@ -268,6 +268,9 @@ test('a call whose slot a lost report has used with other values announces a fai
   await chain.send(lost.anchor, lost.settle, true)
   await settle()
   const items = () => engine.database.openItems(deployment)
+  // The other call is also unknown to the database, so it holds the deployment’s calls.
+  const fence = (await items()).find(({ key }) => key === 'fence')
+  await engine.api().dismissOpenItems(payer.key, deployment, { runId: fence.run, slot: fence.slot, resume: true })
   expect([await paid(), await statusOf(run), await items()]).toMatchObject([[101, 102], 'failed', [{ run, canRetry: true }]])
   expect(received).toEqual([expect.stringMatching(/^\/failed .*other values/)])
   const verify = async (id) => verifyEvidence(await engine.api().getEvidence(id), engine.deps().catalogue)
