@@ -1,5 +1,5 @@
 import { encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { safeCallsAbi } from '../../contracts/abi.gen'
@@ -172,7 +172,9 @@ test('nodes pay a payday without an id late, but never a second time', async () 
   await deps.store.finishRecall({ id: job.queue.id, requests: 0 }, clock.nowMs() + HOUR_MS)
   await expect(job.pay(item), 'a restore may have lost a signed report').rejects.toMatchObject({ code: 'retry_too_early' })
   await pass(HOUR_MS).then(payments.expire)
-  const late = await job.pay(item)
+  // The web process caches the head for five seconds, and refuses until that shows the expiry too.
+  const started = await vi.waitFor(() => engine.act(job.signPayment(item)), { timeout: 30_000, interval: 250 })
+  const { run: late } = await job.finish(started.run)
   expect([await job.paid(), await job.items()]).toEqual([10, []])
 
   // An installation that skips its own checks gets no signatures.

@@ -41,7 +41,7 @@ export async function readPayment(deps: Deps, payday: LoadedPayday, { node, slot
     return { isPaid, isCertain: !isPaid || items.every(({ isFinal }) => isFinal) }
   }
 
-  // The final block is read first, so that the head shows every delivery of a report that has expired in it.
+  // The head may come from a cache or a lagging node. It shows every delivery only if it is past the expiry too.
   const final = await chain.final()
   const head = await chain.head()
   const lostUntilMs = await deps.store.lostUntilMs(deployment, deps.clock.nowMs())
