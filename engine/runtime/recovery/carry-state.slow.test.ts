@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { driveRun } from '../coordinator/drive'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
@@ -8,7 +9,8 @@ import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from 
 import { settleRun } from '../member/drive.fixture'
 import { deploymentOfTask, loadVersion } from '../runs/load'
 import { handOver } from '../signer-sets/handover-loop'
-import { deployGraph, pressRun } from '../testing/installation.fixture'
+import { approvedBy, TWO_OF_THREE } from '../testing/approvers.fixture'
+import { bundleOf, deployGraph, termsOf } from '../testing/installation.fixture'
 import { ACCEPTING, placeReceiver } from '../testing/receivers.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { openHome } from '../use-cases/recovery/installations.fixture'
@@ -49,19 +51,31 @@ async function offer(id: Hex, n: number, count: number) {
   return base.deps.nodes.recall({ ...task, carry: { signedAct, version: 9, values: { count } } })
 }
 
-test('operators go on from a call that was in flight at the change, and their evidence verifies', async () => {
+test('operators go on from a call that began after the approvals and is in flight at the change, and their evidence verifies', async () => {
   const { installation, deps } = base
+  const { engine, owner } = installation
   const [graph, target] = [counterGraph(base, true), calling((await placeReceiver(installation, ACCEPTING)).address)]
+  const bundle = bundleOf(graph)
   const id = await deployGraph(installation, graph, 4, { ...secondGeneration(), ...target })
+  async function signVersion(change, ...approvers) {
+    const terms = { ...termsOf(bundle, 4), ...change, ...target, approvers: TWO_OF_THREE }
+    const { act } = owner.upgrade(id, terms)
+    const fields = upgradeFieldsOf(await engine.upgradeBase(id), { owner: owner.key, nextNonce: act.nonce }, terms)
+    const signed = owner.sign({ ...act, ...fields })
+    return { signed: approvers.length > 0 ? approvedBy(signed, ...approvers) : signed, bundleText: bundle.text, name: graph.name }
+  }
+  const startRun = async () => (await engine.act(approvedBy(owner.act('run', id), 'A', 'B'))).run
   await runOnce(base, id)
-  const inFlight = await pressRun(installation, id)
+  await engine.deploy(await signVersion(secondGeneration()))
+  const changeover = await signVersion(carrying, 'A', 'B')
+  const inFlight = await startRun()
   await driveRun(deps, await deps.store.run(inFlight))
   expect(await deps.store.run(inFlight)).toMatchObject({ status: 'settling' })
-  await upgradeTo(base, id, graph, { ...carrying, ...target })
+  await engine.deploy(changeover)
   await expect(sendCopies(id)).rejects.toMatchObject({ code: 'copy_incomplete' })
   expect(await settleRun(base, inFlight)).toMatchObject({ status: 'settled' })
 
-  const run = await runOnce(base, id)
+  const run = await settleRun(base, await startRun())
   expect(run).toMatchObject({ status: 'settled', prepared: { stateVersion: 2 } })
   const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
   expect(evidence.features).toEqual(['carried-state'])
