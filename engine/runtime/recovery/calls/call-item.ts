@@ -4,6 +4,8 @@ import type { NewOpenItem, NewRun } from '../../../interfaces'
 import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
+import { batchOf } from '../../../protocol/settle/safe-batch/batch'
+import { itemKeysOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { formatCalldata } from '../../fence/describe-call'
 import { skippedRun } from '../../runs/new-run'
 import { UNPAID_REMEDY } from '../../runs/open-items'
@@ -28,10 +30,13 @@ export function describeRecoveredCall(
   const retry = failure ? `${failure.remedy} ${UNPAID_REMEDY}` : RETRY_REMEDY
   const remedy = kind === 'stateless' && !isRetry(run) ? `${retry} ${STATELESS_WARNING}` : retry
   const result = problem ? `Its delivery cannot be checked: ${problem}` : (failure?.message ?? 'It has not been delivered.')
+  const batch = batchOf({ receiver, payload })
+  // The call is no longer checked once it has expired, so the run that later pays its ids must close the item.
+  const key = batch && itemKeysOf({ chain, batch, open: undefined, isUnique: true, isRepeated: false }, [])?.key
   return {
     run: skippedRun({ ...run, deployment, version, atMs }, RUN_END),
     item: {
-      ...{ kind: 'call', slot, chain, receiver, validUntilMs: Number(validUntil), canRetry: !obstacle },
+      ...{ kind: 'call', slot, chain, receiver, validUntilMs: Number(validUntil), canRetry: !obstacle, ...(key && { key }) },
       reason: `The call ${formatCalldata(payload)}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
       remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : remedy,
     },

@@ -160,10 +160,15 @@ test.each([
     await miner.setCode({ address: payeeOf(blocked), bytecode: '0x5f5ffd' })
     const rows = ids.map((id) => row(id, id, '0.01'))
     const settings = { calls: [{ action: 'pay', allowance: '10' }] }
+    const graph = (safe) => {
+      const manual = payments.listGraph(safe, settings, 2)
+      return { ...manual, nodes: manual.nodes.with(0, { ...manual.nodes[0], brick: 'cron', config: { expression: '0 9 15 * *' } }) }
+    }
     await payments.restart()
-    const job = await openJob({ settings, operators })
-    const reopen = () => payments.deploy(job.safe, payments.listGraph(job.safe, settings, 2), operators, job.queue.id)
+    const job = await openJob({ graph, operators })
+    const reopen = () => payments.deploy(job.safe, graph(job.safe), operators, job.queue.id)
     const balances = () => Promise.all(ids.map((id) => job.safe.wallet.client.getBalance({ address: payeeOf(id) })))
+    await job.run(rows.slice(0, 1))
     const [fromMs, backup] = [clock.nowMs(), await database.backUp()]
 
     // Each engine stops after three of the nine reports.
@@ -178,7 +183,7 @@ test.each([
     await untilKilled(job)
     await payments.restart().then(reopen).then(untilKilled)
     killed.mockRestore()
-    expect((await balances()).filter(Boolean)).toHaveLength(120)
+    expect((await balances()).filter(Boolean)).toHaveLength(121)
 
     await payments.pass(2_000)
     const restored = await payments.restart(async () => {
@@ -194,9 +199,7 @@ test.each([
     expect(fence !== undefined).toBe(operators.length === 0)
     if (fence)
       await installation.engine.dismissOpenItems(installation.owner.key, job.queue.id, { runId: fence.run, slot: fence.slot, resume: true })
-    expect((await again.run(rows)).run).toMatchObject({ status: 'settled', reason: expect.stringContaining('Paid 50 items') })
-    await payments.expire()
-    await again.run(rows)
+    expect((await again.run(rows)).run).toMatchObject({ status: 'settled', reason: expect.stringContaining('Paid 49 items') })
     await reconcileCalls(restored)
     expect(await balances()).toEqual(ids.map((id) => (id === blocked ? 0n : parseEther('0.01'))))
     expect(await job.reasons()).toEqual([expect.stringContaining(`Item “${blocked}”: Call 1 (send coins) failed`)])
