@@ -3,7 +3,7 @@ import { bricks } from '../../../../bricks'
 import { bundleOf } from '../../../analysis/rehearse/record.fixture'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { depositSettings, manualCallsGraph } from '../../../workflow/compile/safe-calls.fixture'
-import { faultItemsOf, MISSED_REMEDY } from './fault-items'
+import { faultItemsOf } from './fault-items'
 
 const catalogue = catalogueOf(bricks)
 const bundle = bundleOf(manualCallsGraph(depositSettings(), { amount: '1' }))
@@ -16,7 +16,7 @@ test('no good run closes the item of a payment without an id, and a later failur
   expect(remedy).toMatch(/No later run closes this item.*dismiss it\.$/)
   expect(itemsOf({ state: 'ok' }, [key])).toEqual({ openItems: [], supersedes: [] })
   expect(itemsOf({ state: 'fault', fault }, [key])).toMatchObject({
-    openItems: [{ key, remedy: expect.stringContaining(MISSED_REMEDY) }],
+    openItems: [{ key, remedy: expect.stringContaining('Earlier runs have failed too.') }],
     supersedes: [key],
   })
 })
