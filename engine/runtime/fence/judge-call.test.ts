@@ -36,7 +36,8 @@ test.each([
   ['a message whose reverted call has expired', SENDER, [{ delivered: false }], undefined, 0],
   ['a payment whose id the chain checks', { ...SENDER, call: { ...call, isKeyed: true } }, [{}], undefined, 0],
   ['a list that now needs fewer reports', { ...SENDER, call: { ...call, isKeyed: true } }, [{ runId: 'own', slot: 1 }], undefined, 0],
-  ['a call that its owner has signed again', { ...SENDER, origin: 'retry' }, [{}], undefined, 0],
+  ['a retry of work that a lost run has done', { ...SENDER, origin: 'retry' }, [{}], 'call_repeats', 1],
+  ['a retry of a call that was held as a repeat', { ...SENDER, origin: 'retry' }, [{ status: 'matched', matchedBy: 'held' }], undefined, 0],
 ])('%s', (_, change, others, code, count) => {
   const unknown = others.map((other) => ({ ...lost, ...other }))
   const { hold, matches } = judgeCall({ ...facts, nowMs: DAY_MS, validityMs: 600_000, unknown, ...change })

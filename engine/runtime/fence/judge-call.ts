@@ -47,7 +47,7 @@ export function judgeCall(facts: CallFacts): { hold?: CallHold; matches: Unknown
   const [twin] = twins
   const isNewForm = origin === 'form' && fence.isSearched && !fence.hasUnreadable && !twin
   if (fence.state !== 'down' && !isNewForm) return { hold: held(facts, twin), matches: [] }
-  const repeated = origin === 'retry' ? [] : twins.filter((one) => canComeAgain(one, facts))
+  const repeated = twins.filter((one) => canComeAgain(one, facts))
   const first = repeated.find(({ matchedBy }) => matchedBy === call.run) ?? repeated[0]
   // A source shows one piece of work at a time, whereas a sender repeats each of its messages.
   return first ? { hold: repeats(facts, first), matches: hasWorkId ? [first] : repeated } : { matches: own ? [own] : [] }
