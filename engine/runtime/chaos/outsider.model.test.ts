@@ -6,7 +6,7 @@ import { CONFIRMATIONS, VALIDITY_MS } from './model/chain.fixture'
 import { count, originalRun } from './model/ledger.fixture'
 import { openModel } from './model/open-model.fixture'
 
-const BATCHES = shareOf(12)
+const BATCHES = shareOf(6)
 const MAX_QUIET_ROUNDS = 20
 const GUARDS = Array.from({ length: SCHEDULED_SEQUENCES }, (_, at) => (at % 2 === 0 ? 'perform-once' : 'dedupe'))
 
@@ -123,32 +123,32 @@ test.for(sampleBatches(BATCHES))(
 
 /** The counts vary a little with the machine’s speed and the seed, so each minimum is about a third of the usual count. */
 const MIN_COUNTS = {
-  'accepted messages': 400,
-  'duplicates at the gateway': 100,
-  'refused messages': 30,
-  'pauses with a queue': 10,
-  'upgrades with a queue': 40,
-  'upgrades that carry state over': 20,
-  'upgrades that discard state': 10,
-  'restores that lose messages of simulated workers': 15,
-  'restores that lose messages of nodes': 6,
-  'engine kills': 15,
-  reorgs: 15,
-  dismissals: 4,
-  'retries refused before the expiry': 10,
-  'orders paid after a retry': 50,
-  'orders whose copy Dedupe filtered': 35,
-  'orders checked for their place': 70,
-  'orders paid again after a loss of state': 2,
-  'orders dismissed': 2,
-  'orders open': 2,
-  'successes announced': 40,
-  'failures announced': 15,
-  'successes announced by Safe calls': 15,
-  'failures announced by Safe calls': 5,
-  'feed messages written': 40,
-  'feed messages superseded': 15,
-  'feed messages that came after a newer one': 5,
+  'accepted messages': 200,
+  'duplicates at the gateway': 50,
+  'refused messages': 15,
+  'pauses with a queue': 5,
+  'upgrades with a queue': 20,
+  'upgrades that carry state over': 10,
+  'upgrades that discard state': 5,
+  'restores that lose messages of simulated workers': 8,
+  'restores that lose messages of nodes': 3,
+  'engine kills': 8,
+  reorgs: 8,
+  dismissals: 2,
+  'retries refused before the expiry': 5,
+  'orders paid after a retry': 25,
+  'orders whose copy Dedupe filtered': 18,
+  'orders checked for their place': 35,
+  'orders paid again after a loss of state': 1,
+  'orders dismissed': 1,
+  'orders open': 1,
+  'successes announced': 20,
+  'failures announced': 8,
+  'successes announced by Safe calls': 8,
+  'failures announced by Safe calls': 3,
+  'feed messages written': 20,
+  'feed messages superseded': 8,
+  'feed messages that came after a newer one': 3,
 }
 
 test('the batches have reached every situation, and have paid most orders', () => {

@@ -59,7 +59,7 @@ export function createOutsider(engine: ModelEngine, chain: ModelChain) {
     for (const run of (await store.runs({ deployment, limit: 1_000 })).toReversed()) {
       // A run can be signed a second time after a restore.
       const key = `${run.id}/${engine.deps().gaps?.at(-1)?.toMs}`
-      if (run.prepared && !known.get(key)?.length) known.set(key, await publicCalls(run))
+      if (run.prepared && run.status !== 'refused' && !known.get(key)?.length) known.set(key, await publicCalls(run))
     }
     return [...known.values()].flat().reverse()
   }

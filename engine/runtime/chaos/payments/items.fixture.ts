@@ -22,6 +22,8 @@ export interface Item extends ListedItem {
 export async function listItems(world: World, { engine, memory }: Copy, job: Job): Promise<Item[]> {
   async function read(item: ListedItem): Promise<Item> {
     if (item.key === 'fence') return { ...item, kind: 'fence', orders: [] }
+    const paydayMs = paydayOfItem(item.key)
+    if (paydayMs) return { ...item, kind: 'own', orders: job.orders.filter(({ owedMs }) => owedMs === paydayMs) }
     const { run, events } = await engine.api().getRun(item.run)
     const hasCode = (code: string) => JSON.stringify(events).includes(`"code":"${code}"`)
     if (hasCode('messages_lost') || hasCode('runs_lost')) {
@@ -42,9 +44,11 @@ export async function listItems(world: World, { engine, memory }: Copy, job: Job
       (job.workflow.work !== 'instalment' && item.reason.includes(String(order.id))) ||
       order.accepted.some((one) => one.run === item.run && memory.has(one)) ||
       job.retries.get(item.run)?.includes(order) ||
-      (job.workflow.work === 'payday' && (paydayOfItem(item.key) ?? run.dueMs) === order.owedMs)
+      (job.workflow.work === 'payday' && run.dueMs === order.owedMs)
     const needsDeclaration = events.some(({ type, data }) => type === 'settlement.failed' && isSlotTaken(data))
-    return { ...item, needsDeclaration, kind: hasCode('call_repeats') ? 'repeat' : 'own', orders: job.orders.filter(isAbout) }
+    // The owner has no archive node, without which a pruned event fails again.
+    const canRetry = item.canRetry && !item.reason.includes('archive node')
+    return { ...item, canRetry, needsDeclaration, kind: hasCode('call_repeats') ? 'repeat' : 'own', orders: job.orders.filter(isAbout) }
   }
   const items = await Promise.all((await engine.database.openItems(job.deployment)).map(read))
   for (const { kind, orders } of items) if (kind !== 'lost') for (const order of orders) order.wasListed = true

@@ -18,7 +18,7 @@ export type OwnerMove = 'none' | 'attend' | 'pause' | 'upgrade' | 'nameOperators
 export type Committee = 'simulated workers' | 'nodes' | 'simulated workers, then nodes'
 
 /** A downtime leaves many paydays open, and paying them all would show nothing more. */
-const MAX_RETRIES_AT_ONCE = 2
+const MAX_RETRIES_AT_ONCE = 1
 
 /** Deploys a workflow, and has the Safe grant its job. */
 export async function createJob(world: World, { engine }: Copy, name: WorkflowName, committee: Committee) {
@@ -42,7 +42,7 @@ export async function createJob(world: World, { engine }: Copy, name: WorkflowNa
   })
 }
 
-/** The owner trusts the list, and retries whatever it offers. He looks at the chain only where an item tells him to. */
+/** The owner trusts the list, and retries whatever it offers. The chain is checked only where an item says so. */
 async function attend(world: World, copy: Copy, job: Job) {
   const { engine } = copy
   const items = await listItems(world, copy, job)

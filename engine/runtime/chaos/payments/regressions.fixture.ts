@@ -23,4 +23,18 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
       { restore: { round: 4 }, owners: ['nameOperators'] },
     ],
   },
+  {
+    name: 'a restore brings back the item of an order that another run has paid',
+    finalityLag: 20,
+    jobs: [['webhookWithDedupe', 'simulated workers']],
+    rounds: [
+      { customers: ['order'], trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { restore: { round: 0 } },
+      { owners: ['attend'] },
+      { restore: { round: 4 } },
+    ],
+  },
 ]

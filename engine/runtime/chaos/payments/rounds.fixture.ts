@@ -7,7 +7,7 @@ import { enterPaydays, playCustomer } from './customers.fixture'
 import { listItems } from './items.fixture'
 import type { Job } from './ledger.fixture'
 import { playOwner } from './owner.fixture'
-import { checkFence, checkInstalments } from './rule.fixture'
+import { checkFence, checkInstalments, isBeyondFence } from './rule.fixture'
 import type { Round } from './sequences.fixture'
 import { DAY_MS, DOWNTIME_DAYS, ROUND_MS, START_MS } from './workflows.fixture'
 import type { World } from './world.fixture'
@@ -63,7 +63,9 @@ export async function openRounds(world: World) {
 
   /** The outsider keeps every report, also those that a restore has lost. */
   async function submitReports(job: Job, whileLocked: boolean) {
-    for (const { run, anchor, settle, redeliver } of [...job.reports.values()].slice(-2)) {
+    for (const report of [...job.reports.values()].slice(-2)) {
+      const { run, anchor, settle, redeliver } = report
+      if (await isBeyondFence(world, main, job, report)) continue
       world.note(job, `an outsider submits ${run.slice(0, 8)}${whileLocked ? ' through the locked payroll' : ''}`)
       if (whileLocked)
         await chain.send(

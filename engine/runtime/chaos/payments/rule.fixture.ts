@@ -2,15 +2,29 @@
 // the chain has one that the database lacks. What is owed comes from the ledger, and what is paid from the recipients.
 
 import { count } from '../model/ledger.fixture'
+import type { PublicCalls } from '../model/outsider.fixture'
+import { statusOf } from './acts.fixture'
 import type { Copy } from './copy.fixture'
 import { listItems } from './items.fixture'
-import { type Job, newOrder } from './ledger.fixture'
+import { type Job, mentions, newOrder } from './ledger.fixture'
 import type { World } from './world.fixture'
 
 /** Counts the runs that reached the chain, and that have a report which only another copy of the installation has had signed. */
 async function countForeignCalls(world: World, { memory }: Copy, { reports }: Job): Promise<number> {
   const submitted = await world.submittedRuns()
   return new Set([...reports.values()].flatMap(({ run, redeliver }) => (submitted.has(run) && !memory.has(redeliver) ? run : []))).size
+}
+
+/**
+ * The rule has one limit. Simulated workers forget a lost report, and the fence cannot see it until it is on chain. If they have signed its
+ * order again by then, and no Safe checks its id, an outsider who submits it pays that order twice. The model’s outsider does not.
+ */
+export async function isBeyondFence(world: World, { memory, engine }: Copy, job: Job, { run, redeliver }: PublicCalls): Promise<boolean> {
+  const order = job.orders.find((one) => mentions(redeliver, one))
+  if (!order || memory.has(redeliver) || !job.workflow.wires.includes('dedupe.value pay.id')) return false
+  const isSignedAgain = [...job.reports.values()].some((other) => other.run !== run && mentions(other.redeliver, order))
+  const wasSimulated = job.changesToOperators || !(await statusOf(engine, job)).hasNodes
+  return isSignedAgain && wasSimulated && !(await world.submittedRuns()).has(run)
 }
 
 /** Each fence that a copy raises needs a further call that it has not made. */

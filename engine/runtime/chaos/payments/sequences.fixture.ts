@@ -4,7 +4,7 @@ import type { CustomerMove } from './customers.fixture'
 import type { Committee, OwnerMove } from './owner.fixture'
 import { WORKFLOWS, type WorkflowName } from './workflows.fixture'
 
-/** One minute. Every round begins with a backup, and what it leaves out does not happen. */
+/** One minute. A round’s backup is made before its moves, and a move that is left out does not happen. */
 export interface Round {
   /** The admin restores the backup of an earlier round. With `keepsOld`, the replaced copy goes on as a second one for two rounds. */
   restore?: { round: number; keepsOld?: boolean }
