@@ -128,7 +128,9 @@ const BATCH_SIZE = 1_000
 const MAX_WORKER_INDEX = 1_000_000
 
 /** Finds the simulated workers that have these addresses. */
-export async function findWorkers({ workers }: RuntimeDeps, addresses: readonly Hex[]): Promise<LostSet['members']> {
+export async function findWorkers({ workers, store }: RuntimeDeps, addresses: readonly Hex[]): Promise<LostSet['members']> {
+  // A search that finds nothing takes minutes, and a set with an operator has no simulated worker.
+  if ((await Promise.all(addresses.map((address) => store.operator(address)))).some(Boolean)) return []
   const found: LostSet['members'] = []
   for (let first = 0; first < MAX_WORKER_INDEX && found.length < addresses.length; first += BATCH_SIZE) {
     const batch = await workers.addresses(Array.from({ length: BATCH_SIZE }, (_, at) => first + at))
