@@ -49,6 +49,8 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
   const deps = { ...coordinator.deps, store, timeouts, log }
   const engine = await openModelEngine({ ...coordinator, deps, installation: { ...installation, settings } }, OPERATORS)
   if (backup) await engine.restore(backup.saved)
+  // The web process caches its reads for a block of real time, in which the model mines hundreds.
+  for (const [id, cached] of engine.api().chains) Object.assign(cached, coordinator.deps.chains.get(id))
   const memory: Memory = new Set(backup?.memory)
   const readerOn = (id: string) => readerOf(chainOverHttp(coordinator.http), id)
 
