@@ -14,7 +14,8 @@ interface Loss {
 
 /**
  * Builds the one open item of a restored deployment that may have accepted work which nothing brings again: a webhook’s messages, the
- * owner’s runs, or messages that were still to be sent. Returns undefined for any other deployment, such as a scheduled feed.
+ * owner’s runs, what a source showed to Dedupe, or messages that were still to be sent. Returns undefined for any other deployment, such as
+ * a scheduled feed.
  */
 export function restoreItemRun(
   place: Parameters<typeof lostWorkRun>[0],
@@ -29,13 +30,29 @@ export function restoreItemRun(
   if (trigger?.delivery) return lostMessagesRun(place, Math.max(queue?.sinceMs ?? 0, backupMs), join(queue?.failures, unsent))
 
   const isManual = trigger && !trigger.watch && trigger.next(backupMs) === null
-  const hasOwnerRuns = Boolean(trigger?.form || (isManual && content.settlements.some(({ feed }) => !feed)))
-  if (!hasOwnerRuns && !sends) return undefined
+  const hasCalls = content.settlements.some(({ feed }) => !feed)
+  const hasOwnerRuns = Boolean(trigger?.form || (isManual && hasCalls))
+  // Nodes return their failed calls, each of which gets an item of its own.
+  const polled =
+    hasCalls &&
+    !queue &&
+    pollsForWork(content, catalogue) &&
+    `Calls that failed ${since} are made again only if the source still shows their work.`
+  if (!hasOwnerRuns && !polled && !sends) return undefined
   return lostWorkRun(place, {
     code: 'runs_lost',
-    reason: join('The installation was restored.', hasOwnerRuns && `Runs that you started ${since} may not have been carried out.`, unsent),
+    reason: join(
+      'The installation was restored.',
+      hasOwnerRuns && `Runs that you started ${since} may not have been carried out.`,
+      polled,
+      unsent,
+    ),
     remedy: 'Check what the receivers got in that time, repeat only what is missing, and then dismiss this item.',
   })
 }
+
+const pollsForWork = ({ plan: { steps } }: BundleContent, catalogue: Catalogue): boolean =>
+  steps.some(({ kind }) => kind === 'observe') &&
+  steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.state?.storedKeys)
 
 const join = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ')

@@ -20,6 +20,7 @@ export interface Item extends ListedItem {
 
 /** Returns a job’s open items, as its owner reads them. */
 export async function listItems(world: World, { engine, memory }: Copy, job: Job): Promise<Item[]> {
+  const foreign = [...job.reports.keys()].filter((calldata) => !memory.has(calldata)).join()
   async function read(item: ListedItem): Promise<Item> {
     if (item.key === 'fence') return { ...item, kind: 'fence', orders: [] }
     const paydayMs = paydayOfItem(item.key)
@@ -28,7 +29,9 @@ export async function listItems(world: World, { engine, memory }: Copy, job: Job
     const hasCode = (code: string) => JSON.stringify(events).includes(`"code":"${code}"`)
     if (hasCode('messages_lost') || hasCode('runs_lost')) {
       const sinceMs = Date.parse(ISO_TIME.exec(item.reason)?.[0] ?? '')
-      const isLost = ({ accepted }: Order) => accepted.some((one) => one.atMs >= sinceMs && !memory.has(one))
+      const isLost = (order: Order) =>
+        order.accepted.some((one) => one.atMs >= sinceMs && !memory.has(one)) ||
+        (item.reason.includes('Calls that failed') && mentions(foreign, order))
       return { ...item, kind: 'lost', orders: job.orders.filter(isLost) }
     }
     if (hasCode('blocks_left_out')) {
@@ -53,7 +56,6 @@ export async function listItems(world: World, { engine, memory }: Copy, job: Job
   const items = await Promise.all((await engine.database.openItems(job.deployment)).map(read))
   for (const { kind, orders } of items) if (kind !== 'lost') for (const order of orders) order.wasListed = true
   if (items.some(({ kind }) => kind === 'lost' || kind === 'fence')) {
-    const foreign = [...job.reports.keys()].filter((calldata) => !memory.has(calldata)).join()
     for (const order of job.orders) order.mayLackMessage ||= mentions(foreign, order)
   }
   return items

@@ -24,17 +24,24 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
     ],
   },
   {
-    name: 'a restore brings back the item of an order that another run has paid',
+    name: 'a restore brings back the item of an order that another run has paid, and loses that of an order which its source drops',
     finalityLag: 20,
-    jobs: [['webhookWithDedupe', 'simulated workers']],
+    jobs: [
+      ['webhookWithDedupe', 'simulated workers'],
+      ['newestByInterval', 'simulated workers'],
+    ],
     rounds: [
-      { customers: ['order'], trouble: 'refusals' },
+      { customers: ['order', 'none'], trouble: 'refusals' },
       { trouble: 'refusals' },
       { trouble: 'refusals' },
       { trouble: 'refusals' },
       { restore: { round: 0 } },
       { owners: ['attend'] },
-      { restore: { round: 4 } },
+      { restore: { round: 4 }, customers: ['none', 'order'], trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { trouble: 'refusals' },
+      { restore: { round: 4 }, customers: ['none', 'order'] },
     ],
   },
 ]
