@@ -1,8 +1,9 @@
 import fc from 'fast-check'
+import { IS_FULL_RUN } from '../../../contracts/model-share.fixture'
 import { CONFIRMATIONS, VALIDITY_MS } from './chain.fixture'
 
 /** A batch has each scheduled workflow and each webhook workflow on each of three committees. */
-export const SCHEDULED_SEQUENCES = 17
+export const SCHEDULED_SEQUENCES = IS_FULL_RUN ? 17 : 6
 export const WEBHOOK_SEQUENCES = 12
 const ROUNDS = 10
 const WEBHOOK_WORKFLOWS = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shareOf } from '../../../contracts/model-share.fixture'
+import { IS_FULL_RUN, shareOf } from '../../../contracts/model-share.fixture'
 import { playSequence } from './play-sequence.fixture'
 import { REGRESSIONS } from './regressions.fixture'
 import { sampleSequence } from './sequences.fixture'
@@ -8,6 +8,9 @@ const SEEDS = Array.from(
   { length: Number(process.env.PHAT_TEST_SEED_COUNT ?? shareOf(6)) },
   (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
 )
+/** A share of the full run leaves out the workflows that the regressions play, and the second kind of payday. */
+const OMITTED =
+  IS_FULL_RUN || process.env.PHAT_TEST_SEED_COUNT ? [] : ['owedPayday', ...REGRESSIONS.flatMap(({ jobs }) => jobs.map(([name]) => name))]
 const tally = {}
 
 /** The faults are in the assertion’s message, because the report of a test run shortens the compared values. */
@@ -18,9 +21,10 @@ async function expectNoFaults(sequence) {
 
 test.for(REGRESSIONS)('regression %#: $name', expectNoFaults)
 
-test.for(SEEDS)('seed %i: each order is paid once or is an open item, and only payments are announced', (seed) =>
-  expectNoFaults(sampleSequence(seed)),
-)
+test.for(SEEDS)('seed %i: each order is paid once or is an open item, and only payments are announced', (seed) => {
+  const sequence = sampleSequence(seed)
+  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => !OMITTED.includes(name)) })
+})
 
 test('the sequences have reached every situation, and have paid most orders', () => {
   expect(Object.keys(tally)).toEqual(
