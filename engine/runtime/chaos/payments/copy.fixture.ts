@@ -39,6 +39,7 @@ export type Copy = Awaited<ReturnType<typeof openCopy>>
 
 /** Opens a copy of the installation with a database and a folder of its own. All copies share the keys, the chain and the nodes. */
 export async function openCopy({ coordinator, chain, clock }: LaggingModel, log: (text: string) => void, backup?: Backup) {
+  const openedMs = clock.nowMs()
   const { installation } = coordinator
   const database = backup && (await createTestDatabase())
   const phatDir = mkdtempSync(path.join(installation.settings.phatDir, 'copy-'))
@@ -102,6 +103,11 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
       await store.packRuns(clock.nowMs(), before)
       return before - (await countRuns())
     },
+    /** Whether a run has failed with `original_runs` since this copy was started. */
+    isLockedOut: async () =>
+      (await store.runs({ limit: 1_000 })).some(
+        ({ endedMs, reason }) => (endedMs ?? 0) > openedMs && reason.includes('Another copy of this installation has registered'),
+      ),
     backUp: async (): Promise<Backup> => ({ saved: await engine.backUp(), memory: new Set(memory) }),
     async close() {
       await Promise.all([engine.close(), store.close()])

@@ -24,8 +24,9 @@ async function describeFaults(world: World, copy: Copy, job: Job): Promise<strin
   ].join('\n  ')
 }
 
-/** An engine that only opened items would keep the rule too. So once its owner has resumed, each job must pay a new order. */
-async function payNewOrders(world: World, { play }: Awaited<ReturnType<typeof openRounds>>) {
+/** Returns the jobs that pay no new order after their owners have resumed. An engine that only opened items would keep the rule too. */
+async function payNewOrders(world: World, { play }: Awaited<ReturnType<typeof openRounds>>): Promise<Job[]> {
+  for (let round = 0; round < CALM_ROUNDS; round++) await play({ owners: ['attend'] })
   const sinceMs = world.clock.nowMs()
   const newOrders = (job: Job) => job.orders.filter(({ owedMs }) => owedMs > sinceMs)
   const waiting = new Set(world.jobs)
@@ -33,7 +34,7 @@ async function payNewOrders(world: World, { play }: Awaited<ReturnType<typeof op
     await play({ owners: ['attend'], customers: world.jobs.map((job) => (newOrders(job).length === 0 ? 'order' : 'none')) })
     for (const job of waiting) for (const order of newOrders(job)) if ((await world.timesPaid(job, order)) > 0) waiting.delete(job)
   }
-  for (const { faults } of waiting) faults.add('It pays no new order, although its owner has resumed it.')
+  return [...waiting]
 }
 
 /** Plays a sequence, and returns what breaks the rule, with the history of each job that does. */
@@ -48,8 +49,14 @@ export async function playSequence({ finalityLag, jobs, rounds }: Sequence, tall
       if (rounds.some(({ restore, secondCopy }) => (restore ?? secondCopy)?.round === at)) await backUp()
       await play(round)
     }
-    for (let round = 0; round < CALM_ROUNDS; round++) await play({ owners: ['attend'] })
-    await payNewOrders(world, installation)
+    let stuck = await payNewOrders(world, installation)
+    const copiedRounds = rounds.flatMap(({ restore, secondCopy }) => (restore?.keepsOld ? restore : secondCopy)?.round ?? [])
+    // A second copy may have registered a committee. The error then tells the admin to restore that copy’s backup once more.
+    if (stuck.length > 0 && copiedRounds.length > 0 && (await main().isLockedOut())) {
+      await play({ restore: { round: Math.min(...copiedRounds) } })
+      stuck = await payNewOrders(world, installation)
+    }
+    for (const { faults } of stuck) faults.add('It pays no new order, although its owner has resumed it.')
     const untilMs = world.clock.nowMs()
     await play({ outsiders: ['directly'] })
     await play({})

@@ -9,10 +9,10 @@ import { listItems } from './items.fixture'
 import { type Job, mentions, newOrder } from './ledger.fixture'
 import type { World } from './world.fixture'
 
-/** Counts the runs that reached the chain, and that have a report which only another copy of the installation has had signed. */
+/** Counts the calls on the chain whose run has a report that only another copy of the installation has had signed. */
 async function countForeignCalls(world: World, { memory }: Copy, { reports }: Job): Promise<number> {
-  const submitted = await world.submittedRuns()
-  return new Set([...reports.values()].flatMap(({ run, redeliver }) => (submitted.has(run) && !memory.has(redeliver) ? run : []))).size
+  const foreign = [...reports.values()].filter(({ redeliver }) => !memory.has(redeliver))
+  return (await world.submittedRuns()).filter((id) => foreign.some(({ run }) => run === id)).length
 }
 
 /**
@@ -24,7 +24,7 @@ export async function isBeyondFence(world: World, { memory, engine }: Copy, job:
   if (!order || memory.has(redeliver) || !job.workflow.wires.includes('dedupe.value pay.id')) return false
   const isSignedAgain = [...job.reports.values()].some((other) => other.run !== run && mentions(other.redeliver, order))
   const wasSimulated = job.changesToOperators || !(await statusOf(engine, job)).hasNodes
-  return isSignedAgain && wasSimulated && !(await world.submittedRuns()).has(run)
+  return isSignedAgain && wasSimulated && !(await world.submittedRuns()).includes(run)
 }
 
 /** Each fence that a copy raises needs a further call that it has not made. */

@@ -38,7 +38,7 @@ export async function openWorld(finalityLag: number, tally: Tally) {
     to: safe.token,
     data: encodeFunctionData({ abi: quirkyTokenAbi, functionName: 'mint', args: [safe.address, 10n ** 15n] }),
   })
-  const submitted = new Set<string>()
+  const submitted = new Map<string, string | undefined>()
 
   const note = (job: Job, text: string) => void job.log.push(`${new Date(clock.nowMs()).toISOString().slice(8, 19)} ${text}`)
 
@@ -84,11 +84,11 @@ export async function openWorld(finalityLag: number, tally: Tally) {
       for (const { places } of jobs)
         await chain.send(places.payroll, encodeFunctionData({ abi: payrollAbi, functionName: 'setLocked', args: [isRefusing] }), true)
     },
-    /** Returns the topics of all events that the anchor has been seen to emit, even if a reorg has removed them. They include run ids. */
-    async submittedRuns(): Promise<ReadonlySet<string>> {
-      for (const { topics } of await chain.reader.getLogs({ address: ANCHOR_ADDRESS, fromBlock: 0n }))
-        for (const topic of topics) submitted.add(topic)
-      return submitted
+    /** Returns the run of each settlement and redelivery that the anchor has been seen to emit, even if a reorg has removed it. */
+    async submittedRuns() {
+      for (const { topics, data } of await chain.reader.getLogs({ address: ANCHOR_ADDRESS, fromBlock: 0n }))
+        submitted.set([...topics, data].join(), topics[2])
+      return [...submitted.values()]
     },
   }
 }
