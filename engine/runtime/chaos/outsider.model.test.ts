@@ -155,7 +155,7 @@ test('the batches have reached every situation, and have paid most orders', () =
   for (const [situation, min] of Object.entries(MIN_COUNTS))
     expect.soft(tally[situation] ?? 0, situation).toBeGreaterThanOrEqual(minCountOf(min))
   // An engine that only opened items would keep the rule too.
-  expect(tally['orders open']).toBeLessThan(tally['orders paid once'] / 10)
+  expect(tally['orders open'] ?? 0).toBeLessThan(tally['orders paid once'] / 10)
 })
 
 test('a feed does not step back when an older message comes again, minutes after a restore has lost its run', async () => {
