@@ -3,7 +3,7 @@ import { minCountOf, shareOf } from '../../contracts/model-share.fixture'
 import { driveRun } from '../coordinator/drive'
 import { SCHEDULED_SEQUENCES, sampleBatches, WEBHOOK_SEQUENCES } from './model/batches.fixture'
 import { CONFIRMATIONS, VALIDITY_MS } from './model/chain.fixture'
-import { count, originalRun } from './model/ledger.fixture'
+import { count, offersRetry, originalRun } from './model/ledger.fixture'
 import { openModel } from './model/open-model.fixture'
 
 const BATCHES = shareOf(6)
@@ -108,7 +108,7 @@ test.for(sampleBatches(BATCHES))(
     }
     await finishRuns()
     await expectNoFaults(webhooks, 'after the retries', tally)
-    expect.soft((await Promise.all(webhooks.map(owner.listItems))).flat().filter(({ canRetry }) => canRetry)).toEqual([])
+    for (const subject of webhooks) expect.soft((await owner.listItems(subject)).filter((item) => offersRetry(subject, item))).toEqual([])
 
     for (const subject of scheduled) {
       expect(await scheduler.paid(subject)).toBeOneOf(mayRepeat.includes(subject) ? [1, 2] : [1])

@@ -11,7 +11,7 @@
 import type { Hex } from 'viem'
 import type { ModelChain } from './chain.fixture'
 import type { ListedItem } from './database.fixture'
-import { type Acceptance, count, coversReceiver, originalRun, type Tally, type WebhookSubject } from './ledger.fixture'
+import { type Acceptance, count, coversReceiver, offersRetry, originalRun, type Tally, type WebhookSubject } from './ledger.fixture'
 
 /** A feed may date a message this long after it was signed. */
 const MAX_FRESHER_MS = 4_000
@@ -64,7 +64,8 @@ function checkPayroll(
     if (times > allowed) faults.push(`Order ${id} was paid ${times} times.`)
     else if (fate) count(tally, `orders ${fate}`)
     else faults.push(`Order ${id} was accepted, and is neither paid nor an open item.`)
-    if (times >= allowed && listed.some(({ canRetry }) => canRetry)) faults.push(`Order ${id} was paid, and is offered for a retry.`)
+    if (times >= allowed && listed.some((item) => offersRetry(subject, item)))
+      faults.push(`Order ${id} was paid, and is offered for a retry.`)
     if (times === 1 && itemsAbout(subject, [...subject.retries.values()], copies, receiver).length > 0)
       count(tally, 'orders paid after a retry')
     if (times === 1 && new Set(copies.map(({ run }) => run)).size > 1) count(tally, 'orders whose copy Dedupe filtered')

@@ -71,6 +71,13 @@ export function coversReceiver(subject: WebhookSubject, item: ListedItem, receiv
   return !own || own === receiver || subject.workflow.safe !== undefined
 }
 
+/**
+ * Whether an item says that its call was not made, and can be signed again. After a restore, a delivery through another contract cannot be
+ * compared. Its item says so, and only an owner who declares the call unpaid can retry it.
+ */
+export const offersRetry = ({ log }: WebhookSubject, { canRetry, reason }: ListedItem): boolean =>
+  canRetry && !(log.includes('restore') && reason.startsWith('It is unknown whether the call'))
+
 /** Counts the situations that the sequences have reached. */
 export type Tally = Record<string, number>
 
