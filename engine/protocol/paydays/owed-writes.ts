@@ -57,12 +57,19 @@ export function owedWritesOf(content: BundleContent, catalogue: Catalogue): Owed
   })
 }
 
-/** Whether a feed’s value depends on the scheduled time. A late run would then publish an old value as the newest. */
-export function hasDatedFeed(content: BundleContent, catalogue: Catalogue): boolean {
+function dependsOnTime(content: BundleContent, catalogue: Catalogue, step: string): boolean {
   const time = scheduledOutputOf(content, catalogue)
   const readsTime = ({ inputs }: BundleStep) => Object.values(inputs).some(({ node, port }) => node === time?.node && port === time.port)
-  return content.settlements.some(({ node, feed }) => feed && upstreamOf(content.plan.steps, node).some(readsTime))
+  return upstreamOf(content.plan.steps, step).some(readsTime)
 }
+
+/** Whether a feed’s value depends on the scheduled time. A late run would then publish an old value as the newest. */
+export const hasDatedFeed = (content: BundleContent, catalogue: Catalogue): boolean =>
+  content.settlements.some(({ node, feed }) => feed && dependsOnTime(content, catalogue, node))
+
+/** Whether a condition depends on the scheduled time. */
+export const hasTimeCondition = (content: BundleContent, catalogue: Catalogue): boolean =>
+  content.plan.steps.some(({ id, kind }) => kind === 'flow' && dependsOnTime(content, catalogue, id))
 
 /**
  * Returns the keys under which the module records a payday’s payment. It evaluates only the steps that compute the id, without the

@@ -6,7 +6,7 @@ import type { PaydayCheck, Paydays } from '../../adapters/prisma/store'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { stopReasonOf } from '../../protocol/attest/tail-result'
 import { hashOf, runIdOf } from '../../protocol/observe/witness'
-import { owedWritesOf } from '../../protocol/paydays/owed-writes'
+import { hasTimeCondition, owedWritesOf } from '../../protocol/paydays/owed-writes'
 import { triggerOf } from '../../protocol/schedule/due'
 import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
@@ -56,9 +56,9 @@ async function checkRow(deps: RuntimeDeps, row: Paydays, problems: Map<string, s
 async function splitRange(deps: RuntimeDeps, { deployment, version, fromMs, untilMs, cause }: Paydays) {
   const { content } = (await loadVersion(deps, deployment, version)).bundle
   const [writes, trigger] = [owedWritesOf(content, deps.catalogue), triggerOf(content, deps.catalogue, deployment)]
-  // After a restore, times that look like downtime may have had runs that failed.
+  // After a restore, times that look like downtime or a pause may have had runs that failed.
   const isRestored = deps.gaps?.some((gap) => fromMs <= gap.toMs && untilMs >= gap.fromMs)
-  const isLeftOut = cause === 'pause' || (cause === 'downtime' && trigger?.missed === 'skip' && !isRestored)
+  const isLeftOut = !isRestored && (cause === 'pause' || (cause === 'downtime' && trigger?.missed === 'skip'))
   if (!trigger || !writes.some(({ isDeclared }) => isDeclared || !isLeftOut)) return []
   const parts: Pick<Paydays, 'fromMs' | 'untilMs'>[] = []
   for (let atMs = trigger.next(fromMs - 1); atMs !== null && atMs <= untilMs; atMs = trigger.next(atMs)) {
@@ -78,14 +78,18 @@ async function judgePayday(
   const { payments, paydayMs } = payday
   const run = runIdOf(payday.deployment.id, payday.triggerKey)
   const ids = payments.map(({ account, keys }) => keys && [jobKeyOf(account), keys])
-  const work = ids.includes(undefined) ? null : hashOf('phat.payday/1', ids)
+  // With a condition on the time, a late run for one of the times that share an id may not pay it.
+  let work = ids.includes(undefined) || hasTimeCondition(payday.bundle.content, deps.catalogue) ? null : hashOf('phat.payday/1', ids)
   if (payday.run?.endedMs === null) return { run, work, checkMs: 0 }
 
   const nowMs = deps.clock.nowMs()
   const unpaid: Payment[] = []
   let isFinal = true
   for (const payment of payday.isDismissed ? [] : payments) {
-    if (await isHandledByRun(deps, payday, payment)) continue
+    const result = await resultOfRun(deps, payday, payment)
+    // A time at which nothing is due does not close an earlier one with the same id.
+    if (result === 'not_due') work = null
+    if (result) continue
     const { chain } = payment.account
     try {
       const reading = problems.has(chain) ? undefined : await readPayment(deps, payday, payment)
@@ -107,20 +111,20 @@ async function judgePayday(
 }
 
 /** Whether a payday’s run has delivered a payment, has an item for its call, or has a quorum for the result that it is not due. */
-async function isHandledByRun(deps: RuntimeDeps, payday: LoadedPayday, { node, slot }: Payment): Promise<boolean> {
+async function resultOfRun(deps: RuntimeDeps, payday: LoadedPayday, { node, slot }: Payment): Promise<'handled' | 'not_due' | false> {
   const { store, catalogue } = deps
   const loaded = payday.run && { ...payday, run: payday.run }
   if (!loaded) return false
-  if (await store.itemState(loaded.run.id, slot)) return true
+  if (await store.itemState(loaded.run.id, slot)) return 'handled'
   if (!isPrepared(loaded)) return false
   const { id, status, act, prepared } = loaded.run
   if ((await store.attestations(id)).filter((one) => one.slot === OUTCOME_SLOT).length < prepared.committee.q) return false
   const { reports, traces, code } = await outcomeOf(deps, loaded)
-  if (reports.some((report) => report.node === node)) return status === 'settled'
+  if (reports.some((report) => report.node === node)) return status === 'settled' && 'handled'
   const trace = ownEntryOf(traces, node)
   // The owner has asked a late run to pay. Its sources may no longer show what was due, so it cannot close the payday unpaid.
   if (act || trace?.state !== 'skipped') return false
   const isStoppedByFault =
     stopReasonOf(loaded.bundle.content.plan.steps, traces, catalogue) !== undefined && Object.values(traces).some(({ fault }) => fault)
-  return trace.isNothingDue ?? (code === undefined && !trace.because && !isStoppedByFault)
+  return (trace.isNothingDue ?? (code === undefined && !trace.because && !isStoppedByFault)) && 'not_due'
 }
