@@ -4,6 +4,7 @@ const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/
 const STAGES = [
   ...['workflow/graph', 'workflow/compile', 'workflow/source', 'importers', 'workflow/bundle', 'workflow/upgrade'],
   ...['protocol/deploy', 'protocol/chain-watch', 'protocol/schedule', 'protocol/committee', 'protocol/evaluate', 'protocol/observe'],
+  'protocol/paydays',
   ...[
     'protocol/enclave',
     'protocol/agree',

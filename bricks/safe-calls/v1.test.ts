@@ -103,7 +103,9 @@ describe('the report', () => {
     expect(payList(items.slice(0, 16)).deliveryGas).toBe(settle.deliveryGas(configOf(LIST)))
     expect(payList(items.slice(1), longest).deliveryGas).toBe(settle.deliveryGas(configOf(longest)))
     expect(faultOf(() => payList(items.slice(0, 17)))).toMatch(/^too_many_calls: .*holds 16.*Raise “Max items” to at most 50/)
-    expect(faultOf(() => payList(items, longest))).toMatch(/^too_many_calls: .*51 items.*holds 50.*“50”.*already paid count too. Upgrade Safe calls to version 2/)
+    expect(faultOf(() => payList(items, longest))).toMatch(
+      /^too_many_calls: .*51 items.*holds 50.*“50”.*already paid count too. Upgrade Safe calls to version 2/,
+    )
   })
   it.each<[Value, RegExp]>([
     [{ to: ADA, amount: 1 }, /^item_field_missing: Item 2 of the list: .*“id”.*has: amount, to/],

@@ -114,7 +114,11 @@ describe.each(CASES)('%s', (_, body, steps, [released, madeFor50df2656, newest])
   })
   test(`gives ${newest} on the newest versions`, async () => {
     const upgraded = steps.map(
-      ([brick, version, config]): Step => [brick, brick === 'list' ? version : brick === 'csv' && !config?.column ? 5 : version + 1, config],
+      ([brick, version, config]): Step => [
+        brick,
+        brick === 'list' ? version : brick === 'csv' && !config?.column ? 5 : version + 1,
+        config,
+      ],
     )
     expect(await resultOf([fetch, ...upgraded], body)).toEqual({ result: newest, isOutdated: false })
   })

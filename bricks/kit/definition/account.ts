@@ -1,6 +1,12 @@
 import type { Hex } from '../chains/hex'
-import type { ValueOrigin } from './data'
 import type { InputTypes } from './ports'
+
+/**
+ * What a value is derived from, which decides whether it can identify a payment. A `field` of a source, message, event or form can, and so
+ * can the owner’s signed `action`. `whole` is an entire response or message, `schedule` the run’s scheduled time, and `block` something
+ * that all events of a block share.
+ */
+export type ValueOrigin = 'field' | 'action' | 'schedule' | 'constant' | 'block' | 'state' | 'random' | 'clock' | 'whole'
 
 /** A call that a Safe permits, as the module’s `grant` takes it. */
 export interface CallRule {

@@ -1,6 +1,6 @@
 import type { ListColumns, PayList } from '../pay-list/schema'
 import type { Value } from '../types/values'
-import type { AccountRow } from './account'
+import type { AccountRow, ValueOrigin } from './account'
 import type { ItemUse } from './execute'
 import type { RowChoice } from './row-choice'
 
@@ -10,13 +10,6 @@ export interface Product {
   /** Whether it also has a constant other than 1, which may stand for a quantity or a fixed rate. */
   isScaled: boolean
 }
-
-/**
- * What a value is derived from, which decides whether it can identify a payment. A `field` of a source, message, event or form can, and so
- * can the owner’s signed `action`. `whole` is an entire response or message, `schedule` the run’s scheduled time, and `block` something
- * that all events of a block share.
- */
-export type ValueOrigin = 'field' | 'action' | 'schedule' | 'constant' | 'block' | 'state' | 'random' | 'clock' | 'whole'
 
 /** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
 export interface DataTraits<Config> {

@@ -1,5 +1,4 @@
-import type { IdSource } from '../definition/account'
-import type { ValueOrigin } from '../definition/data'
+import type { IdSource, ValueOrigin } from '../definition/account'
 
 const NAMES: Readonly<Record<ValueOrigin, string>> = {
   field: 'a field',

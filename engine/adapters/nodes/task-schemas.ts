@@ -3,6 +3,7 @@ import type { Value } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask, RecallTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
+import { dueRowsSchema } from '../../protocol/agree/due-rows'
 import { keptCallSchema } from '../../protocol/attest/kept-call'
 import { sealedDrawSchema } from '../../protocol/committee/epoch-seal'
 import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
@@ -22,7 +23,6 @@ import { observationSchema, settledReadSchema } from '../../protocol/observe/obs
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
 import { sealCiphertextsSchema } from '../../protocol/sealing/ciphertexts'
-import { dueRowsSchema } from '../../protocol/settle/safe-batch/due-rows'
 
 const address = hexSchema(20)
 const hash = hexSchema(32)

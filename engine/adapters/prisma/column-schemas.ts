@@ -1,10 +1,10 @@
 import * as z from 'zod'
+import { dueRowsSchema, otherRowsSchema } from '../../protocol/agree/due-rows'
 import type { ReportBody } from '../../protocol/attest/report-digest'
 import { pendingWritesSchema } from '../../protocol/delivery/pending-writes'
 import { signedReleasesSchema } from '../../protocol/deploy/act'
 import { deploymentAccountSchema } from '../../protocol/polkadot/request'
 import { queuedStartSchema } from '../../protocol/schedule/queue'
-import { dueRowsSchema, otherRowsSchema } from '../../protocol/settle/safe-batch/due-rows'
 
 /** The schema of a 0x-hex string in a column. */
 export const hex = z.templateLiteral(['0x', z.string()])

@@ -1,6 +1,6 @@
 import type { Judgement, PortValues } from '../../../bricks/kit'
 import type { Observation, SettledRead } from '../observe/observation'
-import type { DueRows, OtherRows } from '../settle/safe-batch/due-rows'
+import type { DueRows, OtherRows } from './due-rows'
 
 /** An optional value that has no quorum, and why. No signature covers the texts. */
 export interface Absence {

@@ -2,9 +2,9 @@
 // members sign only rows of the agreed list. The module prevents repeats, so a dishonest choice can only delay a payment.
 
 import * as z from 'zod'
-import { Fault } from '../../../../bricks/kit'
-import type { AccountList, AccountRow } from '../../../../bricks/kit/definition/account'
-import { asWarning } from '../../../../bricks/kit/warning'
+import { Fault } from '../../../bricks/kit'
+import type { AccountList, AccountRow } from '../../../bricks/kit/definition/account'
+import { asWarning } from '../../../bricks/kit/warning'
 
 /** A step has this many slots. A Safe is its step’s only target, so the reports of a list can use them all. */
 export const MAX_LIST_REPORTS = 256

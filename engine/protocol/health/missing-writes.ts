@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { writeOfSlot } from '../settle/safe-batch/due-rows'
+import { writeOfSlot } from '../agree/due-rows'
 
 /** A report that a run has signed and that is not on its chain. One that was lost, and then written by a later run, is not missing. */
 export interface MissingWrite {

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
+import { dueRowsSchema } from '../agree/due-rows'
 import { GAS_PER_FEED } from '../attest/group-call'
 import type { ReportBody } from '../attest/report-digest'
 import {
@@ -32,7 +33,6 @@ import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'
 import { deploymentAccountSchema } from '../polkadot/request'
-import { dueRowsSchema } from '../settle/safe-batch/due-rows'
 import { unsignedPartSchema } from './evidence-unsigned'
 import { runEndSchema } from './statuses'
 

@@ -12,6 +12,8 @@ import type { SlotResult } from '../runs/results/slot-results'
 import { statesOf } from '../runs/state'
 import { completeStateProof, nullIfFault } from './adopt-delivery'
 
+const RESUBMIT_REMEDY = 'Resuming calls does not repeat this run. If its work is still missing, have it submitted as new work.'
+
 /**
  * Cancels a run whose reports are all held, and returns whether it did. That happens before any report is signed, because anyone could deliver
  * it. If the run only repeats calls, members sign its outcome, so that its state counts them as made.
@@ -26,7 +28,9 @@ export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outc
   const attestations = states ? await completeStateProof(deps, loaded, []).catch(nullIfFault) : []
   const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
   // The next scheduled run or block replaces this one.
-  const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && { openItems: [triggerItem(why)] }
+  const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && {
+    openItems: [triggerItem(isRepeat ? why : { ...why, remedy: RESUBMIT_REMEDY })],
+  }
   const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
   if (isEnded && isRepeat && attestations)
     await matchCalls(

@@ -4,6 +4,7 @@ import { sightingSchema } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import type { UnknownCall } from '../../protocol/record/fence'
 import { RUN_KINDS } from '../../protocol/record/run-status'
+import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
@@ -11,7 +12,7 @@ import { attemptIdsOf } from '../relayer/written-before-restore'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { describeCall } from './describe-call'
-import { guardedWritesOf, isDeduplicating, retryIdsOf, workOf } from './guarded-calls'
+import { guardedWritesOf, isDeduplicating, retryIdsOf } from './guarded-calls'
 import { type CallFacts, type CallHold, judgeCall } from './judge-call'
 import { type Fence, invalidateFence, readFence } from './read-fence'
 import { awaitRefresh, refreshScan } from './scan-loop'
@@ -46,11 +47,14 @@ export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promi
 }
 
 /** Whether a queued trigger is among those that led to the unknown calls. Running these again rebuilds the state, and accounts for the calls. */
-async function mayHaveRunBefore({ store, gaps }: RuntimeDeps, { run }: LoadedRun, { newestOpenMs, isSearched }: Fence): Promise<boolean> {
-  if (!isSearched || newestOpenMs === null) return false
-  if ((await store.findUnknownCalls(run.deploymentId, [run.id], '')).length > 0) return true
+async function mayHaveRunBefore({ store }: RuntimeDeps, { run }: LoadedRun, { isSearched }: Fence): Promise<boolean> {
+  if (!isSearched) return false
+  const own = await store.findUnknownCalls(run.deploymentId, [run.id], '')
+  if (own.length > 0) return own.every(({ delivered }) => delivered)
+  const { queuedMs, missingMs, hasCancelledRun } = await store.unrepeatedCalls(run.deploymentId)
   const block = sightingSchema.safeParse(run.input).data?.block
-  return block ? block.timeMs < newestOpenMs : run.createdMs < Math.min(newestOpenMs, gaps?.at(-1)?.toMs ?? 0)
+  // A trigger that turns out to need a new call is cancelled, so the first one makes all others wait.
+  return !hasCancelledRun && (block ? block.timeMs < missingMs : run.createdMs < queuedMs)
 }
 
 /** A held call, with the unknown calls that it repeats. */
@@ -98,7 +102,8 @@ function originOf({ catalogue }: RuntimeDeps, loaded: LoadedRun): CallFacts['ori
   const { run } = loaded
   if (run.kind === 'call_retry') return 'retry'
   if (RUN_KINDS[run.kind].isQueued && run.kind !== 'block') return 'queued'
-  return run.kind === 'form' && policyOfVersion(catalogue, loaded).state === 'none' ? 'form' : 'other'
+  if (run.kind !== 'form') return 'other'
+  return policyOfVersion(catalogue, loaded).state === 'none' ? 'form' : 'stateful_form'
 }
 
 /** Returns what can bring a version’s lost work again under a new run id. */

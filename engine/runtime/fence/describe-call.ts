@@ -1,11 +1,11 @@
 import { formatUnits, type Hex, toFunctionSelector, zeroAddress } from 'viem'
 import type { SettleAccount } from '../../../bricks/kit'
 import type { SafeCall } from '../../../bricks/kit/safe/payload'
+import { reportOfPayload } from '../../protocol/settle/payload/work'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { accountOf } from '../../workflow/compile/accounts'
 import type { Catalogue } from '../../workflow/compile/resolve'
-import { reportOfPayload } from './guarded-calls'
 
 const MAX_SHOWN_WORDS = 6
 const MAX_SHOWN_CALLS = 3

@@ -96,6 +96,21 @@ test('the backup’s queue accounts for its calls, which lifts the fence', async
   expect([await job.paid(), await job.items()]).toEqual([[1, 2, 3], []])
 })
 
+test('the rest of the backup’s queue waits if a call stays unexplained', async () => {
+  const job = await deploy(rowGraph(dedupe, pay))
+  await job.send(1).then(job.finish)
+  for (const value of [2, 3]) await job.send(value)
+  await job.backUp()
+  await pass(2_000).then(job.step)
+  await expect.poll(() => pass(0).then(job.paid)).toEqual([1, 2])
+  const again = await job.restore()
+  await scanCalls(again.deps)
+  await query(`update unknown_call set work = null where deployment_id = $1`, [job.id])
+  await expect.poll(async () => (await again.step().then(again.runs))[2].reason, { timeout: 20_000 }).toContain('the owner resumes')
+  await job.resume((await job.items())[0]).then(again.finish)
+  expect(await job.paid()).toEqual([1, 2, 3])
+})
+
 test('history that cannot be searched holds calls only after a restore, and the owner cannot resume past a new finding', async () => {
   const refuse = () => vi.spyOn(chain, 'logs').mockRejectedValue(new Fault('chain_refused', 'Method not found.', { remedy: '' }))
   const job = await deploy(rowGraph(dedupe, pay))

@@ -1,8 +1,7 @@
-import { decodeFunctionData, type Hex, keccak256, parseAbi, stringToHex } from 'viem'
+import type { Hex } from 'viem'
 import { retryKey } from '../../protocol/attest/retry'
 import type { WritePolicy } from '../../protocol/delivery/policy'
 import { runIdOf } from '../../protocol/observe/witness'
-import { batchOf, hashCalls } from '../../protocol/settle/safe-batch/batch'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { MAX_RETRY_DEPTH } from '../relayer/written-before-restore'
 import type { LoadedVersion } from '../runs/load'
@@ -24,27 +23,6 @@ export const isDeduplicating = (catalogue: Catalogue, { bundle }: Version): bool
     const state = findBrick(catalogue, brick, version)?.state
     return Boolean(state?.storedKeys ?? state?.writesOnce)
   })
-
-const receiverAbi = parseAbi(['function onReport(bytes metadata, bytes report)'])
-
-/** Returns the report of an `onReport` call without its metadata, or undefined for any other payload. */
-export function reportOfPayload(data: Hex): Hex | undefined {
-  try {
-    return decodeFunctionData({ abi: receiverAbi, data }).args[1]
-  } catch {
-    // The payload belongs to another function.
-    return undefined
-  }
-}
-
-/** Hashes what a call does. It leaves out the run’s id and time, which a Safe’s batch and the metadata of `onReport` contain. */
-export function workOf(call: { chain: string; receiver: string; payload: Hex }): Hex {
-  const batch = batchOf(call)
-  const content = batch
-    ? [batch.safe, ...batch.items.flatMap(({ key, calls }) => [key, hashCalls(calls)])]
-    : [reportOfPayload(call.payload) ?? call.payload]
-  return keccak256(stringToHex([call.chain, call.receiver, ...content].join().toLowerCase()))
-}
 
 /** Returns the ids of the runs that would sign a call again, each after the one before. */
 export function retryIdsOf(deployment: Hex, { run, slot }: { run: Hex; slot: number }): Hex[] {

@@ -2,7 +2,7 @@ import { encodeFunctionData, numberToHex, parseAbi, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import { encodeSafePayload } from '../../../bricks/kit/safe/payload'
 import { SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
-import { workOf } from './guarded-calls'
+import { workOf } from '../../protocol/settle/payload/work'
 import { judgeCall } from './judge-call'
 
 const DAY_MS = 86_400_000
@@ -26,6 +26,8 @@ test.each([
   ['new values of a form', { fence: UP, origin: 'form' }, [], undefined, 0],
   ['a form with the values of a lost call', { fence: UP, origin: 'form' }, [{}], 'calls_held', 0],
   ['a form beside an unreadable call', { fence: { ...UP, hasUnreadable: true }, origin: 'form' }, [], 'calls_held', 0],
+  ['a form that repeats a call of the nodes', { origin: 'form' }, [{ status: 'recalled' }], 'call_repeats', 1],
+  ['one of two equal invoices in a form', { origin: 'stateful_form', repeatedBy: 'state' }, [{}, {}], 'call_repeats', 1],
   ['the next equal instalment', {}, [{}], undefined, 0],
   ['work that the state has forgotten', { repeatedBy: 'state' }, [{}, {}], 'call_repeats', 2],
   ['equal work that the nodes’ state has passed', { repeatedBy: 'state' }, [{ status: 'recalled' }], undefined, 0],

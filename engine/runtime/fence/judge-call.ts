@@ -17,7 +17,7 @@ export interface CallFacts {
   /** The slots of the run’s other calls to the same receiver. */
   siblingSlots: readonly number[]
   /** `queued`: the run’s id names its message or event. `form`: the owner has signed the call’s values, and no state affects them. */
-  origin: 'queued' | 'retry' | 'form' | 'other'
+  origin: 'queued' | 'retry' | 'form' | 'stateful_form' | 'other'
   /** What can bring lost work again under a new run id: a source behind state that has forgotten it, or a sender that repeats it. */
   repeatedBy: 'state' | 'sender' | null
   nowMs: number
@@ -50,7 +50,7 @@ export function judgeCall(facts: CallFacts): { hold?: CallHold; matches: Unknown
   const repeated = twins.filter((one) => canComeAgain(one, facts))
   const first = repeated.find(({ matchedBy }) => matchedBy === call.run) ?? repeated[0]
   // A source shows one piece of work at a time, whereas a sender repeats each of its messages.
-  return first ? { hold: repeats(facts, first), matches: hasWorkId ? [first] : repeated } : { matches: own ? [own] : [] }
+  return first ? { hold: repeats(facts, first), matches: origin !== 'other' ? [first] : repeated } : { matches: own ? [own] : [] }
 }
 
 /** Whether an unknown call belongs to this run’s work, although the chain would accept this run’s report too. */
@@ -63,10 +63,12 @@ function isEarlierAttempt({ runId, slot, receiver }: UnknownCall, { call, attemp
 const isTwin = ({ work, status, matchedBy, delivered, timeMs }: UnknownCall, { call, nowMs, validityMs }: CallFacts): boolean =>
   work === call.work && (status !== 'matched' || matchedBy === call.run) && (delivered || nowMs <= timeMs + validityMs)
 
-function canComeAgain({ status, updatedMs }: UnknownCall, { repeatedBy, nowMs }: CallFacts): boolean {
+function canComeAgain({ status, updatedMs }: UnknownCall, { origin, repeatedBy, nowMs }: CallFacts): boolean {
   // Nodes have returned a state that knows their calls.
   if (repeatedBy === 'state') return status !== 'recalled'
-  return repeatedBy === 'sender' && nowMs <= updatedMs + REPEAT_WINDOW_MS
+  // The owner has been shown no list of recalled calls, and may enter one again.
+  const isEnteredAgain = status === 'recalled' && (origin === 'form' || origin === 'stateful_form')
+  return (repeatedBy === 'sender' || isEnteredAgain) && nowMs <= updatedMs + REPEAT_WINDOW_MS
 }
 
 function held({ call, fence }: CallFacts, twin: UnknownCall | undefined): CallHold {

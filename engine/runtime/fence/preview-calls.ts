@@ -8,6 +8,7 @@ import type { SlotReport } from '../../protocol/attest/attestation'
 import { retryInputSchema } from '../../protocol/attest/retry'
 import { describeTimeOfCall } from '../../protocol/record/fence'
 import { triggerOf } from '../../protocol/schedule/due'
+import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import { graphOfBundle } from '../../workflow/bundle/graph-of-bundle'
 import type { RuntimeDeps } from '../deps'
@@ -16,7 +17,7 @@ import { loadState, locateState, writerOf } from '../runs/state'
 import { resolveTargets } from '../runs/targets'
 import { repeatedByOf } from './check-calls'
 import { describeCall } from './describe-call'
-import { guardedWritesOf, workOf } from './guarded-calls'
+import { guardedWritesOf } from './guarded-calls'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'chains' | 'clock'>
 type Call = Pick<SlotReport, 'chain' | 'receiver' | 'payload'>
@@ -35,7 +36,7 @@ export async function previewNextCalls(deps: Deps, request: PreviewRequest): Pro
   const queued = request.queuedRun ? await store.run(request.queuedRun) : null
   const calls = await findNextCalls(deps, loaded, queued, request).catch((error: unknown) => cannotTell(Fault.from(error).message))
   if (typeof calls === 'string') return [calls]
-  const isLeftOut = queued?.kind !== 'call_retry' && repeatedByOf(catalogue, loaded) !== null
+  const isLeftOut = repeatedByOf(catalogue, loaded) !== null
   return Promise.all(
     calls.map(async (call) => {
       const text = `The next call would be ${describeCall(loaded.bundle.content, catalogue, call)}.`

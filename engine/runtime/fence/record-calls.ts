@@ -3,6 +3,7 @@
 import type { Hex } from 'viem'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { UnknownCall } from '../../protocol/record/fence'
+import { workOf } from '../../protocol/settle/payload/work'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
 import type { RuntimeDeps } from '../deps'
@@ -10,7 +11,7 @@ import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import { isPrepared, type LoadedVersion, withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { describeCall } from './describe-call'
-import { retryIdsOf, workOf } from './guarded-calls'
+import { retryIdsOf } from './guarded-calls'
 
 /** The slot of a call on a Substrate chain, which shows only its run. */
 export const ANY_SLOT = -1

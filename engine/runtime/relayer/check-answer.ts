@@ -7,11 +7,11 @@ import type { SlotReport } from '../../protocol/attest/attestation'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import { forwarderAddress } from '../../protocol/settle/encode'
 import { explainCallbackRevert, OPERATOR_MISMATCH } from '../../protocol/settle/explain-answer'
+import { intrinsicGas } from '../../protocol/settle/payload/intrinsic-gas'
 import { decodeRevert } from '../../protocol/settle/revert'
 import type { RuntimeDeps } from '../deps'
 import type { PreparedRun } from '../runs/load'
 import { DeliveryReverts } from './check-delivery'
-import { intrinsicGas } from './simulate-delivery'
 
 /** Returns the protocol of a report that answers a request, or undefined for any other report. */
 export const answerProtocolOf = ({ bundle }: PreparedRun, { node }: SlotReport): RequestProtocol | undefined =>

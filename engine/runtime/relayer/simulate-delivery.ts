@@ -1,6 +1,7 @@
-import { type Address, type Hex, hexToBytes } from 'viem'
+import type { Address, Hex } from 'viem'
 import type { CallBlock, Chain } from '../../interfaces'
 import { MAX_TRANSACTION_GAS } from '../../protocol/settle/gas'
+import { intrinsicGas } from '../../protocol/settle/payload/intrinsic-gas'
 import type { Revert } from '../../protocol/settle/revert'
 
 /** The call that a deployment’s forwarder makes to a receiver. */
@@ -50,6 +51,3 @@ export async function bisectGas(tooLittle: number, enough: number, suffices: (ga
   const middle = Math.ceil(Math.sqrt(Math.max(tooLittle, 1) * enough))
   return (await suffices(middle)) ? bisectGas(tooLittle, middle, suffices) : bisectGas(middle, enough, suffices)
 }
-
-/** Returns the gas that a transaction with this calldata costs before its receiver runs. */
-export const intrinsicGas = (data: Hex): number => hexToBytes(data).reduce((sum, byte) => sum + (byte === 0 ? 4 : 16), 21_000)

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../interfaces'
+import { writeOfSlot } from '../../protocol/agree/due-rows'
 import { isRetry, retriedCallOf } from '../../protocol/attest/retry'
-import { writeOfSlot } from '../../protocol/settle/safe-batch/due-rows'
 import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'

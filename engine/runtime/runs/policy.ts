@@ -1,10 +1,10 @@
 import type { Prepared } from '../../interfaces'
+import { writeOfSlot } from '../../protocol/agree/due-rows'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { type DeliveryPolicy, deliveryPolicyOf, type WritePolicy } from '../../protocol/delivery/policy'
 import { type DeliveryRule, strictestRule } from '../../protocol/delivery/rules'
 import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { RUN_KINDS } from '../../protocol/record/run-status'
-import { writeOfSlot } from '../../protocol/settle/safe-batch/due-rows'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { LoadedVersion, PreparedRun } from './load'
 

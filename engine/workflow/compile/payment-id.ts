@@ -1,6 +1,5 @@
 import type { SettleAccount } from '../../../bricks/kit'
-import type { IdSource } from '../../../bricks/kit/definition/account'
-import type { ValueOrigin } from '../../../bricks/kit/definition/data'
+import type { IdSource, ValueOrigin } from '../../../bricks/kit/definition/account'
 import type { PortRef } from '../graph/graph'
 import { accountOf, type Content } from './accounts'
 import { type Catalogue, findBrick } from './catalogue'

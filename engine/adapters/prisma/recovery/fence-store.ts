@@ -9,6 +9,7 @@ import { hex } from '../column-schemas'
 import { createRunIn } from '../stores/run-store'
 
 const callsSchema = z.array(unknownCallSchema)
+const unrepeatedSchema = z.object({ queuedMs: z.number(), missingMs: z.number(), hasCancelledRun: z.boolean() })
 const summarySchema = z.object({ hasUnknownCalls: z.boolean(), newestOpenMs: z.number().nullable(), hasUnreadable: z.boolean() })
 /** Whether a deployment has ever had unknown calls, and what is known of those that hold its calls. */
 export type FenceSummary = z.output<typeof summarySchema>
@@ -16,6 +17,8 @@ export type FenceSummary = z.output<typeof summarySchema>
 /** Stores unknown calls. Each change also updates the fence’s open item, so calls are held exactly while that item is open. */
 export interface FenceStore {
   fenceSummary(deployment: Hex): Promise<FenceSummary>
+  /** Returns the time of the newest open call whose run is queued, and of the newest without a run, or 0, and whether the fence has cancelled a run. */
+  unrepeatedCalls(deployment: Hex): Promise<z.output<typeof unrepeatedSchema>>
   /** Returns the unknown calls that have one of these run ids or do this work, oldest first. */
   findUnknownCalls(deployment: Hex, runs: readonly Hex[], work: string): Promise<UnknownCall[]>
   addUnknownCalls(deployment: Hex, calls: readonly UnknownCall[], atMs: number): Promise<void>
@@ -46,6 +49,14 @@ export function createFenceStore(db: Database): FenceStore {
           count(*) filter (where status = 'open' and work is null) > 0 as "hasUnreadable"
         from unknown_call where deployment_id = ${id}`
       return z.tuple([summarySchema]).parse(rows)[0]
+    },
+    async unrepeatedCalls(id) {
+      const rows = await db.$queryRaw`select c.*,
+          exists (select from run where deployment_id = ${id} and status = 'cancelled' and ended_ms >= c.since) as "hasCancelledRun"
+        from (select coalesce(max(u.time_ms) filter (where r.status = 'due'), 0)::float8 as "queuedMs",
+            coalesce(max(u.time_ms) filter (where r.id is null), 0)::float8 as "missingMs", min(u.updated_ms) as since
+          from unknown_call u left join run r on r.id = u.run_id where u.deployment_id = ${id} and u.status = 'open') c`
+      return z.tuple([unrepeatedSchema]).parse(rows)[0]
     },
     async findUnknownCalls(deploymentId, runs, work) {
       const where = { deploymentId, OR: [{ runId: { in: [...runs] } }, { work }] }

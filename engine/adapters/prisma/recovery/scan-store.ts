@@ -42,11 +42,14 @@ export const createScanStore = (db: Database): ScanStore => ({
   callScans: async (deployments) =>
     z.array(scanSchema).parse(await db.callScan.findMany({ where: { deploymentId: { in: [...deployments] } } })),
   async openCallScans(deployment, version, chains) {
+    // A cursor skips the versions that it has not followed, because retention may have deleted their runs.
     await db.$executeRaw`insert into call_scan as s (deployment_id, chain, version, time_ms, searched_ms)
       select d.id, chain, v.n, greatest(d.calls_known_ms, v.created_ms), greatest(d.calls_known_ms, d.created_ms, v.created_ms - ${LOST_VERSION_MS})
       from deployment d join deployment_version v on v.deployment_id = d.id, unnest(${chains}::text[]) chain
       where d.id = ${deployment} and v.n = ${version}
-      on conflict (deployment_id, chain) do update set version = greatest(s.version, excluded.version)`
+      on conflict (deployment_id, chain) do update set version = greatest(s.version, excluded.version),
+        block = case when excluded.version <= s.version + 1 then s.block end,
+        time_ms = case when excluded.version <= s.version + 1 then s.time_ms else excluded.time_ms end`
   },
   async moveCallScans(deployments, chain, { number, timeMs }) {
     // Rows are locked in id order, because several engines move the same cursors.

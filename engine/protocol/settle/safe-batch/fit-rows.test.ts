@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { toHex, zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
-import { splitList } from './due-rows'
+import { splitList } from '../../agree/due-rows'
 import { fitRows } from './fit-rows'
 
 const refusal = { code: 'safe_call_failed', message: 'It is blocked.', remedy: '' }

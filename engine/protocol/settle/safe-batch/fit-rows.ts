@@ -1,7 +1,7 @@
 import { formatUnits, type Hex, hexToBigInt, slice, zeroAddress } from 'viem'
 import { truncate } from '../../../../bricks/kit'
 import type { AccountRow, RowRefusal, SafeCall } from '../../../../bricks/kit/definition/account'
-import { MAX_LIST_REPORTS } from './due-rows'
+import { MAX_LIST_REPORTS } from '../../agree/due-rows'
 
 const TRANSFER = '0xa9059cbb'
 const APPROVE = '0x095ea7b3'

@@ -5,7 +5,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { Chain } from '../../../interfaces'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../../protocol/settle/delivery-event'
-import { batchOf, hashCalls } from '../../../protocol/settle/safe-batch/batch'
+import { workOf } from '../../../protocol/settle/payload/work'
 import { readDeliveryCalldata } from './delivered-call'
 
 /** A call as its committee has signed it. */
@@ -40,7 +40,7 @@ export async function compareEvmCall(chain: HistoryReader, call: SignedCall, los
   const { hash, receiver } = event
   if (receiver !== call.report.receiver) return { verdict: 'different', hash }
   const found = await readDeliveryCalldata(chain, { ...event, anchor: call.anchor })
-  const isSame = found !== null && workOf(receiver, found.payload) === workOf(receiver, call.payload)
+  const isSame = found !== null && workOf({ ...call, receiver, payload: found.payload }) === workOf({ ...call, receiver })
   const isOtherReport = found !== null && found.validUntil !== BigInt(call.report.validUntil)
   if (found?.isDirect) return { verdict: isSame ? 'same' : 'different', hash, isOtherReport }
   // Another contract’s calldata may hold a decoy, and pass something else to the anchor.
@@ -49,12 +49,6 @@ export async function compareEvmCall(chain: HistoryReader, call: SignedCall, los
     hash,
     isOtherReport,
   }
-}
-
-/** A Safe’s batch also carries rules and gas limits, which do not change what it pays. */
-function workOf(receiver: Hex, payload: Hex): string {
-  const batch = batchOf({ receiver, payload })
-  return batch ? [batch.safe, batch.job, ...batch.items.map(({ key, calls }) => key + hashCalls(calls))].join() : payload.toLowerCase()
 }
 
 async function minedAtMs(chain: HistoryReader, hash: Hex): Promise<number> {

@@ -1,6 +1,6 @@
+import { rowsAt } from '../../../protocol/agree/due-rows'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { hashCalls, isMarkedDone } from '../../../protocol/settle/safe-batch/batch'
-import { rowsAt } from '../../../protocol/settle/safe-batch/due-rows'
 import { leaveOutAdvice, markDoneCall } from '../../../protocol/settle/safe-batch/explain'
 import type { HeldRow } from '../../../protocol/settle/safe-batch/fit-rows'
 import { coveredBatchKeys, jobKeyOf, parseRowKey, rowKeyOf } from '../../../protocol/settle/safe-batch/item-keys'

@@ -24,11 +24,11 @@ import * as vote from '@/engine/protocol/observe/vote'
 import * as effectLimits from '@/engine/protocol/record/effect-limits'
 import * as gas from '@/engine/protocol/settle/gas'
 import * as revert from '@/engine/protocol/settle/revert'
-import * as dueRows from '@/engine/protocol/settle/safe-batch/due-rows'
 import { FEE_LIMIT_FACTOR } from '@/engine/protocol/settle/setup-work'
 import * as effectRetry from '@/engine/runtime/coordinator/effect-retry'
 import * as funding from '@/engine/runtime/substrate/funding'
 import * as sandboxLimits from '@/engine/workflow/sandbox/limits'
+import * as dueRows from '../../../../engine/protocol/agree/due-rows'
 import { bytes, count, duration, type LimitTables } from '../values'
 
 /** The limits of a run. */
