@@ -8,7 +8,10 @@ import { outcomeDigestOf } from './evaluate-tail'
  * has the same proof as any other. No trigger has that run’s key, so the signature cannot contradict one for a real run.
  */
 export function carriedOutcomeOf(deployment: Hex, termsNonce: number, { version, values }: Pick<StateSnapshot, 'version' | 'values'>) {
-  const outcome = { run: runIdOf(deployment, `carried/${termsNonce}`), kind: 'skip' as const }
+  const outcome = { run: carriedRunOf(deployment, termsNonce), kind: 'skip' as const }
   const state = { stateVersion: version, stateHash: stateHash(version, values) }
   return { ...outcome, digest: outcomeDigestOf({ deployment, termsNonce, ...outcome, ...state }) }
 }
+
+/** Returns the run id in the proof of a carried state. */
+export const carriedRunOf = (deployment: Hex, termsNonce: number): Hex => runIdOf(deployment, `carried/${termsNonce}`)

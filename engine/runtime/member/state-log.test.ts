@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { assetHub } from '../../../bricks/kit/substrate/asset-hub.fixture'
+import { carriedRunOf } from '../../protocol/attest/carried-state'
 import { catalogue, workflowOf } from '../../protocol/delivery/workflows.fixture'
 import { stateHash } from '../../protocol/observe/witness'
 import { receiverOf } from '../../protocol/polkadot/feed-value'
@@ -52,4 +53,18 @@ test.each([
     state: { version: 1, values: {}, proof: { run: earlier, signedAct } },
   }
   expect(await logStartingState(task, {}, deps).catch((fault) => fault.code ?? fault)).toBe(code)
+})
+
+test('the state of simulated workers cannot replace one that the operators have made', async () => {
+  const id = `0x${'aa'.repeat(32)}`
+  const signedAct = { act: { nonce: 3, terms: { chains: {} } } }
+  const task = { deployment: { id }, signedAct, state: { version: 1_000, values: {}, proof: { run: carriedRunOf(id, 3), signedAct } } }
+  const startAfter = (last) =>
+    logStartingState(
+      task,
+      {},
+      { clock: { nowMs: () => 0 }, journal: { latestStateEntry: async () => last, appendStateEntry: async () => true } },
+    )
+  await expect(startAfter(null)).resolves.toBeUndefined()
+  await expect(startAfter({ seq: 5, termsNonce: 3, version: 5, run: null })).rejects.toThrow('takes over no state')
 })

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import type { MemberTask, SignedDelivery, StateLogEntry } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
+import { carriedRunOf } from '../../protocol/attest/carried-state'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
@@ -77,6 +78,9 @@ export function compareWithLog(position: Omit<Position, 'isReset'>, last: StateL
   return order
 }
 
+const isCarried = ({ deployment, state }: StateTask, { termsNonce }: Pick<Position, 'termsNonce'>): boolean =>
+  state.proof?.run === carriedRunOf(deployment.id, termsNonce)
+
 async function append(
   task: StateTask & Partial<Pick<MemberTask, 'run'>>,
   { isReset, isOutbox = false, ...position }: Position & { isOutbox?: boolean },
@@ -88,6 +92,9 @@ async function append(
   for (;;) {
     const last = await journal.latestStateEntry(task.deployment.id, holder)
     const order = compareWithLog(position, last)
+    // A coordinator could keep the signed state of simulated workers back, and later replace the operators’ own state with it.
+    if (order > 0 && !isReset && last && (last.version > 0 || last.run) && isCarried(task, position))
+      throw refuse(`This node has already used state version ${last.version}, so it takes over no state of simulated workers.`)
     const isNewReset = isReset && order > 0
     // A reset is only recorded once it has consequences. If its runs fail, the owner’s next version can still use the earlier state.
     if (isNewReset && deliveries.length === 0) return
