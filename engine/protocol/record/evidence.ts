@@ -65,6 +65,7 @@ export const writeReport = ({ setVersion, observedAt, validUntil, ...report }: R
 
 // Earlier verifiers refuse a field that they do not know, so formats 1 to 6 have no protections, and formats 1 to 5 no feed group.
 const protectedTerms = deploymentTermsSchema.omit({ carriesState: true })
+const plainRetryAct = retryActSchema.omit({ paydayMs: true, unpaid: true })
 const groupedTerms = protectedTerms.omit({ approvers: true, enclave: true, sealed: true })
 const terms = groupedTerms.extend({
   chains: z.record(deploymentTermsSchema.shape.chains.unwrap().keyType, chainTermsSchema.omit({ group: true })).exactOptional(),
@@ -198,7 +199,7 @@ export const substrateEvidenceSchema = secondGenerationSchema.extend({
 const queuedShape = {
   format: z.literal('phat.evidence/5'),
   run: firstGenerationSchema.shape.run.extend({
-    act: ownerSignedSchema.extend({ act: z.discriminatedUnion('action', [...acts, retryActSchema]) }).nullable(),
+    act: ownerSignedSchema.extend({ act: z.discriminatedUnion('action', [...acts, plainRetryAct]) }).nullable(),
   }),
 }
 
@@ -242,7 +243,7 @@ const protectedActs = [
   ...otherActs,
 ] as const
 const signedProtectedAct = signedActSchema.extend({ act: z.discriminatedUnion('action', protectedActs) })
-const signedProtectedOrRetry = signedActSchema.extend({ act: z.discriminatedUnion('action', [...protectedActs, retryActSchema]) })
+const signedProtectedOrRetry = signedActSchema.extend({ act: z.discriminatedUnion('action', [...protectedActs, plainRetryAct]) })
 const protectedKeyChanges: typeof keyChangesSchema = z.array(signedProtectedOrRetry).min(1).max(APPROVER_LIMITS.keyChanges)
 const protectedShape = {
   format: z.literal('phat.evidence/7'),
