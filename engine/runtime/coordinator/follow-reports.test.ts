@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import * as destinations from '../destinations'
+import * as fence from '../fence/check-calls'
 import * as budget from '../runs/budget'
 import * as outcome from '../runs/outcome'
 import * as state from '../runs/state'
@@ -10,6 +11,7 @@ beforeEach(() => {
     findDelivery: async () => null,
     retries: { isKept: async (_, { isKept }) => isKept, wouldSucceed: async () => true },
   })
+  vi.spyOn(fence, 'findCallHolds').mockResolvedValue(new Map())
   vi.spyOn(budget, 'findBudgetSkipReason').mockResolvedValue(null)
   vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({})
   vi.spyOn(state, 'loadStateUse').mockImplementation(async (_, { stateUse }) => stateUse)

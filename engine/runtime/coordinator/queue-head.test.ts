@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { retryInputSchema } from '../../protocol/attest/retry'
 import { catalogue, workflowOf } from '../../protocol/delivery/workflows.fixture'
 import * as due from '../../protocol/schedule/due'
+import * as fence from '../fence/check-calls'
 import * as budget from '../runs/budget'
 import * as finish from '../runs/finish'
 import * as load from '../runs/load'
@@ -27,6 +28,7 @@ async function admit({ text = 'webhook dedupe call', run, deployment, nodes, age
   vi.spyOn(load, 'loadVersion').mockResolvedValue(version)
   vi.spyOn(due, 'triggerOf').mockReturnValue({ freshMs: FRESH_MS })
   vi.spyOn(due, 'explainInvalidTrigger').mockReturnValue(given.mismatch)
+  vi.spyOn(fence, 'findFenceWait').mockResolvedValue(given.fence)
   vi.spyOn(budget, 'findBudgetSkipReason').mockResolvedValue(given.budget)
   vi.spyOn(chainWait, 'findChainWait').mockResolvedValue(given.chain)
   vi.spyOn(retryInputSchema, 'parse').mockReturnValue({})
@@ -67,6 +69,7 @@ const [paused, upgraded] = [{ status: 'paused' }, { version: 2 }]
 
 test.each([
   [{}, 'starts'],
+  [{ fence: 'the owner resumes' }, 'waits until the owner resumes'],
   [{ budget: {} }, 'waits until the gas budget allows it'],
   [{ chain, ageMs: due.OLDEST_DUE_MS }, 'waits until the chain responds'],
   [{ chain, ageMs: due.OLDEST_DUE_MS + 1 }, 'failed as queue_timeout'],

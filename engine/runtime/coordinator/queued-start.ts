@@ -9,9 +9,9 @@ import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { QueuedStart } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
+import { findLostWriteMs } from '../recovery/lost-writes'
 import { type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
-import { findLostWriteMs } from './lost-writes'
 
 /** A message’s timestamp may be rounded down to a second, and a run needs a moment to start. */
 const MESSAGE_SLACK_MS = 3_000

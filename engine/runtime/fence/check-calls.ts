@@ -8,11 +8,10 @@ import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
-import { attemptIdsOf } from '../relayer/written-before-restore'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { describeCall } from './describe-call'
-import { guardedWritesOf, isDeduplicating, retryIdsOf } from './guarded-calls'
+import { guardedWritesOf, isDeduplicating, relatedIdsOf } from './guarded-calls'
 import { type CallFacts, type CallHold, judgeCall } from './judge-call'
 import { type Fence, invalidateFence, readFence } from './read-fence'
 import { awaitRefresh, refreshScan } from './scan-loop'
@@ -75,7 +74,7 @@ export async function findCallHolds(deps: RuntimeDeps, loaded: LoadedRun, report
     if (fence.state === 'down' && !fence.hasUnknownCalls) break
     const { slot, chain, receiver } = report
     const work = workOf(report)
-    const attemptIds = attemptIdsOf(run).flatMap((id) => [id, ...retryIdsOf(run.deploymentId, { run: id, slot })])
+    const attemptIds = relatedIdsOf(run, slot)
     const summary = describeCall(version.bundle.content, catalogue, report)
     const { hold, matches } = judgeCall({
       ...{ fence, attemptIds, nowMs: clock.nowMs(), validityMs: version.terms.validityMs },

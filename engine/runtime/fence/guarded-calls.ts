@@ -1,9 +1,10 @@
 import type { Hex } from 'viem'
+import type { RunRecord } from '../../interfaces'
 import { retryKey } from '../../protocol/attest/retry'
 import type { WritePolicy } from '../../protocol/delivery/policy'
 import { runIdOf } from '../../protocol/observe/witness'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
-import { MAX_RETRY_DEPTH } from '../relayer/written-before-restore'
+import { attemptIdsOf, MAX_RETRY_DEPTH } from '../relayer/written-before-restore'
 import type { LoadedVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 
@@ -30,3 +31,7 @@ export function retryIdsOf(deployment: Hex, { run, slot }: { run: Hex; slot: num
   while (ids.length < MAX_RETRY_DEPTH) ids.push(runIdOf(deployment, retryKey({ run: ids.at(-1) ?? run, slot })))
   return ids
 }
+
+/** Returns the ids under which a run’s call may have been made: those of the attempts at its work, and of their retries. */
+export const relatedIdsOf = (run: RunRecord, slot: number): Hex[] =>
+  attemptIdsOf(run).flatMap((id) => [id, ...retryIdsOf(run.deploymentId, { run: id, slot })])
