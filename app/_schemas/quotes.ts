@@ -28,6 +28,8 @@ export const quoteRequestSchema = z.object({
   deployment: hex32.optional(),
   /** The calldata of a dry run, by node. Without it, a node’s targets are checked with placeholder arguments. */
   calls: z.record(z.string(), hexBytes).optional(),
+  /** The items in a pay list’s reports before the one in `calls`, by node. They are compared with what the Safe’s other jobs have paid. */
+  earlierItems: z.record(z.string(), z.array(z.object({ key: hex32, callsHash: hexBytes }))).optional(),
 })
 
 /** Whether a target contract would accept the deployment’s call now. `unknown` means that the check could not decide. */

@@ -10,7 +10,7 @@ import type { Proposal } from '@/app/_schemas'
 import { toast } from '@/app/_ui/overlays/toast'
 import { bricks } from '@/bricks'
 import { hasSubstrateTarget } from '@/bricks/kit/chains/chain-id'
-import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf, mayCarryState } from '@/engine/core'
+import { catalogueOf, compile, deployedName, findBrick, type Graph, maxCallGasOf, mayCarryState, quoteInputsOf } from '@/engine/core'
 import { placeOfConsumer } from './advanced/fold'
 import { announceProposal } from './approvers/announce-proposal'
 import { proposalTexts } from './approvers/proposal-texts'
@@ -52,8 +52,8 @@ export interface DeploySubject {
   upgrade?: Upgraded | undefined
   /** The workflow that the upgraded deployment runs now. */
   runningGraph?: Graph | undefined
-  /** The calldata of the last dry run, by node, with which the targets are checked. */
-  calls?: Record<string, string> | undefined
+  /** The calldata of the last dry run’s reports, with which the targets are checked. */
+  calls?: readonly { node: string; payload: string }[] | undefined
   /** What was typed so far. It is kept outside, because connecting a wallet takes the form off the screen for a moment. */
   typed: DeployForm | undefined
   onType: (form: DeployForm) => void
@@ -87,6 +87,7 @@ export function useDeploy(
     return presetForm(initialForm(graph, settlements, chains, upgrade?.terms, runningGraph), preset, settlements, chains)
   })
   const callGas = useMemo(() => (compiled ? maxCallGasOf(compiled, catalogue) : undefined), [compiled])
+  const dryRunInputs = useMemo(() => calls && quoteInputsOf(calls), [calls])
   const [cheaperAsGroup, setCheaperAsGroup] = useState<readonly string[]>([])
   const form: DeployForm = {
     ...(typed ?? initial),
@@ -126,7 +127,7 @@ export function useDeploy(
           ...(upgrade ? { deployment: upgrade.id } : {}),
           ...(hasSubstrateTarget(destinations.terms.targets) ? { validityMs: form.validityMinutes * 60_000 } : {}),
           ...(mayCarryState(upgrade?.terms, form.state) && { carriesState: true as const }),
-          calls,
+          ...dryRunInputs,
           consumer,
         }
       : undefined

@@ -29,7 +29,7 @@ it('never counts a run with sample data as passed, and passes on none of its cal
   const sample = done(true, { sample: true })
   expect(said(sample)).toBe('Dry run: sample data')
   expect(lastDryRunOf(sample, graph).calls).toBeUndefined()
-  expect(lastDryRunOf(done(true), graph).calls).toEqual({ write: '0x01' })
+  expect(lastDryRunOf(done(true), graph).calls).toEqual([{ node: 'write', payload: '0x01' }])
 })
 
 it('never counts a run with mock data as passed, and passes on none of its calldata', () => {

@@ -13,8 +13,7 @@ export function lastDryRunOf(run: DryRun, graph: Graph): LastDryRun {
   if (!compilesIdentically(last.graph, graph)) return { state: 'old', atMs }
   if (hasInjectedFaults(last)) return result.ok ? { state: 'passed', atMs } : { state: 'faults', atMs }
   const slots = result.report?.slots ?? []
-  const calls = Object.fromEntries(slots.map(({ node, payload }) => [node, payload]))
-  return { state: result.ok ? 'passed' : 'refused', atMs, ...(slots.length > 0 && { calls }) }
+  return { state: result.ok ? 'passed' : 'refused', atMs, ...(slots.length > 0 && { calls: slots }) }
 }
 
 const hasInjectedFaults = ({ injected }: CompletedDryRun): boolean =>

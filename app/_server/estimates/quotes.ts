@@ -66,7 +66,9 @@ const PRICE_MS = 1_500
  * `target_no_feed`, `safe_setting_wrong`, `chain_unreachable`.
  */
 export async function quote(
-  { body: { graph, owner: key, deployment, calls = {}, validityMs, consumer, carriesState, ...requested } }: RouteCall<typeof routes.quote>,
+  {
+    body: { graph, owner: key, deployment, calls = {}, earlierItems, validityMs, consumer, carriesState, ...requested },
+  }: RouteCall<typeof routes.quote>,
   request: Request,
 ): Promise<Quote> {
   const { id: bundleId, content } = bundleToDeploy(graph)
@@ -230,7 +232,7 @@ export async function quote(
       ...(running?.terms.approvers && key !== undefined && key !== before?.act.owner ? [OWNER_REPLACED_WARNING] : []),
       ...checks.flatMap((check) => (check?.code ? [{ code: check.code, message: check.message, remedy: check.remedy ?? '' }] : [])),
       ...exposureWarnings(grants),
-      ...(await otherJobWarnings(content, replaced?.content, calls)),
+      ...(await otherJobWarnings(content, replaced?.content, calls, earlierItems)),
       ...findingWarnings(grants),
       ...(watchQuote?.watch.warnings ?? pruning),
       ...overspent.flat(),

@@ -1,11 +1,11 @@
 import type { Hex } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { decodeSafePayload, type SafePayload } from '@/bricks/kit/safe/payload'
 import { type BundleContent, readBundle } from '@/engine/core'
 import {
   derivesSameIds,
-  hashCalls,
+  type HashedItem,
+  hashedItemsOf,
   hasSimilarName,
   isSameJob,
   isSameSafe,
@@ -32,6 +32,7 @@ export async function otherJobWarnings(
   content: BundleContent,
   running: BundleContent | undefined,
   calls: Readonly<Record<string, Hex>> = {},
+  earlierItems: Readonly<Record<string, HashedItem[]>> = {},
 ): Promise<DeploymentWarning[]> {
   const accounts = listAccounts(content, catalogue)
   const kept = running ? listAccounts(running, catalogue) : []
@@ -39,7 +40,8 @@ export async function otherJobWarnings(
   for (const account of accounts) {
     if (!account.ids || kept.some((one) => isSameJob(one, account))) continue
     const payload = Object.hasOwn(calls, account.node) ? calls[account.node] : undefined
-    const items = payload && decodeSafePayload(payload)?.items
+    const earlier = Object.hasOwn(earlierItems, account.node) ? earlierItems[account.node] : undefined
+    const items = hashedItemsOf(payload)?.concat(earlier ?? [])
     const others = (await findJobsOfSafe(account)).filter((other) => ![...accounts, ...kept].some((own) => isSameJob(own, other.account)))
     const byJob = [...new Set(others.map((other) => other.account.job))].map((job) => others.filter((other) => other.account.job === job))
     warnings.push(...(await Promise.all(byJob.map((versions) => compareJobs({ content, account }, versions, items)))).flat())
@@ -66,7 +68,7 @@ async function findJobsOfSafe(own: StepAccount): Promise<OtherJob[]> {
   })
 }
 
-async function compareJobs(job: VersionJob, versions: OtherJob[], items: SafePayload['items'] | undefined): Promise<DeploymentWarning[]> {
+async function compareJobs(job: VersionJob, versions: OtherJob[], items: HashedItem[] | undefined): Promise<DeploymentWarning[]> {
   const similar = versions.filter((other) => hasSimilarName(job, other) || makesSimilarCalls(job, other))
   const [other] = similar
   const chain = installation().chains.get(job.account.chain)
@@ -80,7 +82,7 @@ async function compareJobs(job: VersionJob, versions: OtherJob[], items: SafePay
 
   const isSameList = similar.some((one) => derivesSameIds(job, one, catalogue))
   // Unrelated lists may both number their rows from 1, so an id counts only if it was paid with the same calls.
-  const paid = items?.filter(({ calls }, index) => use?.records[index]?.callsHash === hashCalls(calls)).length ?? 0
+  const paid = items?.filter(({ callsHash }, index) => use?.records[index]?.callsHash === callsHash).length ?? 0
   const { jobName } = other.account
   const subject = `The job “${jobName}” of this Safe, from the deployment “${other.deployment}”,`
   const used = !use

@@ -1,6 +1,6 @@
 import { splitNumber } from '../confirmed/read-value'
 import { Fault } from '../fault'
-import type { Json } from '../json/json'
+import { decimalLiteral, type Json } from '../json/json'
 import { type DecimalMark, detectDecimalMarks, readWithMark } from '../numbers/written-number'
 import { truncate } from '../truncate'
 import { cellOf, countTexts, originalOf, writtenCell } from './cells'
@@ -49,7 +49,10 @@ export function amountReader(rows: readonly Json[], field: string, format: Forma
     if (amount === undefined) throw refuse(`is not a number with a decimal ${mark}`)
     if (digits.includes('E+')) throw refuse('is in scientific notation, in which a spreadsheet drops digits')
     if (!isAmbiguous(digits)) return amount
-    const isUsualFraction = !symbol && originalOf(row, field) !== cellOf(row, field)
+    const [original, cell = null] = [originalOf(row, field), cellOf(row, field)]
+    // A file’s reader may have been set to the other decimal mark.
+    const isReadAlike = original === undefined || (original !== cell && Number(decimalLiteral(cell)) === Number(amount))
+    const isUsualFraction = !symbol && isReadAlike
     const isClear = hasSeparator(digits, mark) ? separatesThousands : !format.twoDecimals && (known !== undefined || isUsualFraction)
     if (isClear && shown.every((each) => each === mark)) return amount
     throw refuse(`can be ${readWithMark(digits, 'point')} or ${readWithMark(digits, 'comma')}`)

@@ -7,6 +7,7 @@ import type { OwnerKey } from '../../protocol/deploy/owner-key'
 import { generationOf, mayCarryState, operatorsOf } from '../../protocol/deploy/terms'
 import { maxStakePha } from '../../protocol/schedule/stake'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
+import { quoteInputsOf } from '../../protocol/settle/safe-batch/quote-inputs'
 import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import type { Graph } from '../../workflow/graph/graph'
@@ -94,7 +95,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   const body = { graph, ...quoted, ...offered, owner, ...(deployment && { deployment: deployment.id }) }
   const first = await client.quote({ body })
   const calls = first.warnings.some(({ code }) => code === 'safe_ids_unchecked') && (await previewCalls(client, graph))
-  const quote = calls ? await client.quote({ body: { ...body, calls } }) : first
+  const quote = calls ? await client.quote({ body: { ...body, ...calls } }) : first
   if (quote.bundleId !== bundleId)
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
       remedy: 'Use the same version of phat-bricks as the installation.',
@@ -133,12 +134,12 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   return { ...plan, terms, hints, needsApprovals, warnings, timing: quote.timing, act: act.data }
 }
 
-/** Returns the payloads of a dry run by node, unless it fails or its requests could change a source. The quote’s warning then stands. */
+/** Returns what a quote needs of a dry run, unless it fails or its requests could change a source. The quote’s warning then stands. */
 async function previewCalls(client: Client, graph: Graph) {
   if (unsafeMethodOf(graph)) return undefined
   try {
     const { report } = await client.dryRun({ body: { graph, committee: 1 } })
-    return report && Object.fromEntries(report.slots.map(({ node, payload }) => [node, payload]))
+    return report && quoteInputsOf(report.slots)
   } catch (error) {
     if (error instanceof ApiError) return undefined
     throw error

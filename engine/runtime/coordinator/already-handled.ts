@@ -1,5 +1,6 @@
 import type { RunChange } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
+import { findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { endRun } from '../runs/finish'
@@ -12,10 +13,14 @@ import { targetReaderOf } from '../runs/target-reader'
  * `checkRecoveredCalls` compares the one that the nodes have signed.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
-  const isWritten = await isWrittenSince(deps, loaded, observedMs)
+  const { content } = loaded.bundle
+  // A pay list has an unknown number of reports and held rows, so its first report does not show that it is complete.
+  const hasList = content.plan.steps.some(({ brick, version, config }) =>
+    findBrick(deps.catalogue, brick, version)?.data?.payList?.(config),
+  )
+  const isWritten = !hasList && (await isWrittenSince(deps, loaded, observedMs))
   const handled = 'The nodes have already handled this message, before a restore, a recovery or an outage.'
   // The steps after a write wait for finality, so the former installation may have stopped before them.
-  const { content } = loaded.bundle
   const hasStepsAfter = awaitedWrites(content, content.settlements).length > 0
   const whyWritten = hasStepsAfter
     ? {
@@ -26,8 +31,10 @@ export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, obs
   const why = isWritten
     ? whyWritten
     : {
-        reason: `${handled} The chain does not show that it was carried out.`,
-        remedy: 'Check its receivers. If it is missing, send it as a new message.',
+        reason: `${handled} The chain does not show that ${hasList ? 'all of its list was paid' : 'it was carried out'}.`,
+        remedy: hasList
+          ? 'Send the list as a new message, which pays only unpaid ids but repeats the workflow’s other steps. Then dismiss this item.'
+          : 'Check its receivers. If it is missing, send it as a new message.',
       }
   await endRun(
     deps,

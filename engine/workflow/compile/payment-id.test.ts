@@ -3,7 +3,7 @@ import { bricks } from '../../../bricks'
 import { catalogueOf } from './catalogue'
 import { compile } from './compile'
 import { isScheduledTimeAlone, paymentIdOf } from './payment-id'
-import { graphOf, payListGraph, SAFE, VAULT } from './safe-calls.fixture'
+import { graphOf, payListGraph, payListSettings, SAFE, VAULT } from './safe-calls.fixture'
 
 type Node = Parameters<typeof graphOf>[0][string]
 
@@ -81,6 +81,15 @@ it.each([
 it('takes the ids of a whole response’s rows as fields', () => {
   const { compiled } = compile(payListGraph('https://pay.test/due'), catalogue)
   expect(compiled && paymentIdOf(compiled, catalogue, 'pay')?.main).toEqual({ node: 'fetch', port: 'body', origin: 'field' })
+})
+
+it.each([
+  ['field', 'json', 'cron.run > fetch.run, fetch.body > agree.value, agree.value'],
+  ['state', 'text', 'cron.run > now.run, now.value'],
+])('finds the origin “%s” of a list from a stateful script that reads %s', (origin, type, wires) => {
+  const keep: Node = ['stateful-script@1', { code: 'return inputs.a', inputs: { a: type }, output: 'json' }]
+  const pay: Node = ['safe-calls@1', payListSettings()]
+  expect(compileWires(`${wires} > keep.a, keep.value > pay.items`, { ...NODES, keep, pay }).id?.main.origin).toBe(origin)
 })
 
 it.each([

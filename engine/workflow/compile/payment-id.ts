@@ -25,25 +25,35 @@ export function tracePaymentId(
   const sources: IdSource[] = []
   const seen = new Set<string>()
   /** `isPart` is set once a later brick has selected a part of the value. */
-  function visit(ref: PortRef | undefined, isPart: boolean, part?: string): void {
+  function visit(ref: PortRef | undefined, isPart: boolean, part?: string, isBehindState = false): void {
     const wired = ref && brickAt(ref.node)
-    const key = `${ref?.node}.${ref?.port}.${isPart}`
+    const key = `${ref?.node}.${ref?.port}.${isPart}.${isBehindState}`
     if (!ref || !wired?.config || seen.has(key)) return
     seen.add(key)
     const { brick, config, from } = wired
-    const add = (origin: ValueOrigin) => void sources.push({ ...ref, origin, ...(part && { part }) })
+    const add = (origin: ValueOrigin) => {
+      // Rows keep their ids through a stateful brick. Its other inputs, such as a time, must not outrank the state.
+      if (!isBehindState || origin === 'field') sources.push({ ...ref, origin, ...(part && { part }) })
+    }
     if (brick.kind === 'trigger' || brick.kind === 'observe') {
       const origin = new Map(Object.entries(brick.data?.origins?.(config) ?? {})).get(ref.port)
       add(!origin || (origin === 'whole' && isPart) ? 'field' : origin)
-    } else if (brick.stateful && (brick.state?.accumulatingOutputs?.includes(ref.port) !== false || !from[ref.port])) add('state')
-    else {
+    } else if (brick.stateful && (brick.state?.accumulatingOutputs?.includes(ref.port) !== false || !from[ref.port])) {
+      add('state')
+      if (isList) for (const [name, input] of Object.entries(from)) if (name !== 'run') visit(input, true, part, true)
+    } else {
       if (brick.randomness?.enablingSetting?.(config)) add('random')
       if (brick.data?.readsClock?.(config)) add('clock')
       const passed = passedInputs(wired, ref.port)
       const inputs = passed.length > 0 ? passed : Object.entries(from).flatMap(([name, input]) => (name === 'run' ? [] : input))
       if (inputs.length === 0) add('constant')
       for (const input of inputs)
-        visit(input, isPart || !(passed.length > 0 || brick.data?.keepsWhole?.(config)), brick.data?.outputName?.(config) || part)
+        visit(
+          input,
+          isPart || !(passed.length > 0 || brick.data?.keepsWhole?.(config)),
+          brick.data?.outputName?.(config) || part,
+          isBehindState,
+        )
     }
   }
   visit(ids && brickAt(write)?.from[ids.input], isList)

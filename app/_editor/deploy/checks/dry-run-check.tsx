@@ -4,13 +4,13 @@ import { checkTexts as texts } from './texts'
 
 /**
  * The result of the last dry run. It is `old` if the workflow was edited since, `sample` if it used sample data, `mocked` if it used
- * pinned or edited values, and `faults` if it was refused while the user injected faults. `calls` holds the calldata by node, and only a
+ * pinned or edited values, and `faults` if it was refused while the user injected faults. `calls` holds each report’s data, and only a
  * run on real data has it.
  */
 export type LastDryRun =
   | { state: 'none'; calls?: undefined }
   | { state: 'old' | 'sample' | 'mocked' | 'faults'; atMs: number; calls?: undefined }
-  | { state: 'passed' | 'refused'; atMs: number; calls?: Record<string, string> }
+  | { state: 'passed' | 'refused'; atMs: number; calls?: readonly { node: string; payload: string }[] }
 
 const TONES = { none: 'warn', passed: 'ok', refused: 'bad', old: 'warn', sample: 'warn', mocked: 'warn', faults: 'neutral' } as const
 

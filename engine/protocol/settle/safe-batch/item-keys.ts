@@ -53,7 +53,7 @@ export function coveredBatchKeys(jobKey: string, items: SafePayload['items'], op
   return coveredKeys(openKeys, start, new Set(['', ...items.map(tokensOf).flatMap(({ id, work }) => [id, work])]))
 }
 
-/** Returns the key of the item for one row of a pay list. The payment of its id closes that item, unless the key has a `variant`. */
+/** Returns the key of the item for one row of a pay list. A payment of its id closes it if `variant` is absent or its calls’ hash. */
 export const rowKeyOf = (jobKey: string, key: Hex, variant?: string): string => `${jobKey}/row/${key}${variant ? `/${variant}` : ''}`
 
 /** Reads such a key. Returns undefined for any other. */
@@ -87,7 +87,9 @@ export function itemKeysOf({ chain, batch, open, isUnique, isRepeated }: EndedBa
   const prefix = `${jobKey}/`
   if (isKeyed(batch)) {
     const own = batch.items.map(tokensOf).flatMap(({ id, work }, index) => (open && !open.includes(index) ? [] : isUnique ? work : id))
-    const paidRows = batch.items.flatMap(({ key }, index) => (open && !open.includes(index) ? rowKeyOf(jobKey, key) : []))
+    const paidRows = batch.items.flatMap(({ key, calls }, index) =>
+      open && !open.includes(index) ? [rowKeyOf(jobKey, key), rowKeyOf(jobKey, key, hashCalls(calls))] : [],
+    )
     const supersedes = [...coveredBatchKeys(jobKey, batch.items, openKeys), ...openKeys.filter((key) => paidRows.includes(key))]
     return { key: `${prefix}items/${own.join(',')}`, supersedes }
   }

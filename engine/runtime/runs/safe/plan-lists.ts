@@ -10,7 +10,7 @@ import type { PreparedRun } from '../load'
 import { tailInputOf } from '../outcome'
 import type { ListJob } from './list-job'
 import { storeRowItems } from './row-items'
-import { holdAllRows, type RowSelection, selectRows } from './select-rows'
+import { holdAllRows, isUncompared, type RowSelection, selectRows } from './select-rows'
 
 const positionsOf = (rows: readonly { index: number }[]): number[] => rows.map(({ index }) => index)
 
@@ -51,10 +51,14 @@ export async function planLists(
       remarks.push(`The Safe’s paid ids could not be read. ${error.message}`)
     }
     await storeRowItems(deps, job, selection)
-    const { due, paid, held } = selection
+    const { due, paid, records } = selection
+    const held = selection.held.filter((row) => !isUncompared(row, records))
+    const uncompared = selection.held.length - held.length
     dueRows[node] = positionsOf(due)
     otherRows[node] = { paid: positionsOf(paid), held: positionsOf(held) }
     if (paid.length > 0) remarks.push(`${paid.length} of ${list.rows.length} items had already been paid or marked as done.`)
+    if (uncompared > 0)
+      remarks.push(`${uncompared} of ${list.rows.length} items had a paid id, but could not be compared with its payment.`)
     if (held.length > 0) remarks.push(describeHeld(held.map(({ refusal }) => refusal)))
   }
   return { agreement: { ...agreement, dueRows, otherRows }, remarks }

@@ -24,9 +24,15 @@ export async function storeRowItems(
   const jobKey = jobKeyOf(account)
   const counts = new Map<string, number>()
   function variantOf({ id, key, calls }: HeldRow): string | undefined {
-    if (id !== undefined) return records.has(key) ? (isUnique ? hashCalls(calls) : CHANGED) : undefined
+    const [content, record] = [hashCalls(calls), records.get(key)]
+    if (id !== undefined) {
+      if (!isUnique) return record ? CHANGED : undefined
+      // An id from the state can be given to new work with the same calls, which the earlier payment does not settle.
+      if (record?.callsHash === content) return `${content}-reused`
+      // Another message may use this id for other calls.
+      return record || calls.length > 0 ? content : undefined
+    }
     // A row without an id is known by its calls, because its position can change.
-    const content = hashCalls(calls)
     counts.set(content, (counts.get(content) ?? 0) + 1)
     return `${content}-${counts.get(content)}${isUnique ? `-${run.id}` : ''}`
   }
@@ -41,20 +47,22 @@ export async function storeRowItems(
     const row = parseRowKey(key)
     const record = row && records.get(row.key)
     if (!row || !record?.isFinal || heldKeys.has(key)) return false
-    return row.variant === undefined || isMarkedDone(record) || (row.variant === CHANGED && paidKeys.has(row.key))
+    if (row.variant === undefined || row.variant === record.callsHash) return true
+    return isMarkedDone(record) || (row.variant === CHANGED && paidKeys.has(row.key))
   })
   // A run that has reports replaces earlier ones only when it ends.
   if (due.length === 0) closed.push(...coveredBatchKeys(jobKey, [...paid, ...held], openKeys))
   if (items.length + closed.length > 0) await store.saveRowItems(run, items, closed, clock.nowMs())
 }
 
-function closingAdvice({ account, isUnique }: ListJob, { id, key, refusal }: HeldRow, isUsed: boolean): string {
+function closingAdvice({ account, isUnique }: ListJob, { id, key, calls, refusal }: HeldRow, isUsed: boolean): string {
   if (id === undefined || refusal.code === 'item_id_respelled') return 'Dismiss this item once the list is corrected.'
   if (isUsed) return `Then dismiss this item. If the old id stays in the list, ${markDoneCall(account, [key])}.`
   const next = isUnique
     ? 'Then send the list again as a new message or run, which pays only unpaid ids.'
     : 'Each run that lists the id tries again.'
-  return `${next} This item closes when it is paid. ${leaveOutAdvice(account, key)}`
+  const condition = isUnique && calls.length > 0 ? 'paid as listed here, so dismiss it if you change the row' : 'paid'
+  return `${next} This item closes when it is ${condition}. ${leaveOutAdvice(account, key)}`
 }
 
 /** Returns the keys of the failed reports whose rows a run’s lists have taken over, in whichever of its reports or items. */

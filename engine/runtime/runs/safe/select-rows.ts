@@ -37,6 +37,16 @@ const CHANGED: RowRefusal = {
   remedy: 'Find that payment in the Safe’s history. List anything that is still owed under a new id.',
 }
 
+/** Whether a row’s id is paid, but the row has no calls to compare with that payment. It has an item, but does not count as unpaid. */
+export const isUncompared = ({ key, calls }: AccountRow, records: RowSelection['records']): boolean =>
+  calls.length === 0 && records.has(key)
+
+const explainUncompared = ({ code, message }: RowRefusal): RowRefusal => ({
+  code,
+  message: `${message} Its id is already paid, but the row cannot be compared with that payment.`,
+  remedy: 'Do not pay it again. Find the payment in the Safe’s history, and correct the row or confirm the list in Safe calls.',
+})
+
 /** Compares a list with the chain, and chooses the unpaid rows that fit and would succeed. @throws {Fault} if the chain cannot be read. */
 export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSelection> {
   const { run, list, account } = job
@@ -71,7 +81,7 @@ export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSe
     else if (reused) held.push({ ...row, refusal: reused })
     else if (state === 'own' || state === 'other') paid.push(row)
     else if (sent && !hasStateIds && hashCalls(sent) === hashCalls(row.calls)) continue
-    else if (refusal) held.push({ ...row, refusal })
+    else if (refusal) held.push({ ...row, refusal: isUncompared(row, records) ? explainUncompared(refusal) : refusal })
     else if (state === 'changed') held.push(holdRow(row, CHANGED))
     else open.push(row)
   }

@@ -78,6 +78,9 @@ describe('an unconfirmed list', () => {
     ['only a header', csvOf([]), []],
   ])('reads %s', (_, text, expected) => expect(pays(text)).toEqual(expected))
 
+  it('refuses an amount that CSV reads with the other decimal mark', () =>
+    expect(pays(csvOf(['250', '1.500']), listGraph('csv', { decimalMark: 'comma' }))).toEqual([250, FORMAT]))
+
   it('warns, and is in the checklist with either version', () => {
     expect(codesOf(listGraph('csv'))).toEqual(['warning list_unconfirmed'])
     expect([listGraph('csv'), payListGraph(LIST_URL)].map(inChecklist)).toEqual([['pay'], ['pay']])
