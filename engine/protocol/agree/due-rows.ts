@@ -15,8 +15,8 @@ const positions = z.array(z.int().min(0))
 export const dueRowsSchema = z.record(z.string(), positions)
 export type DueRows = z.output<typeof dueRowsSchema>
 
-/** Step → the positions of the rows that were already paid in final blocks, and of those that have an open item. */
-export const otherRowsSchema = z.record(z.string(), z.object({ paid: positions, held: positions }))
+/** Step → the positions of the rows that were already paid in final blocks, and of those that have an open item, unpaid or `uncompared`. */
+export const otherRowsSchema = z.record(z.string(), z.object({ paid: positions, held: positions, uncompared: positions.optional() }))
 export type OtherRows = z.output<typeof otherRowsSchema>
 
 /** Returns the rows at these positions, in the list’s order. */

@@ -67,9 +67,14 @@ function dependsOnTime(content: BundleContent, catalogue: Catalogue, step: strin
 export const hasDatedFeed = (content: BundleContent, catalogue: Catalogue): boolean =>
   content.settlements.some(({ node, feed }) => feed && dependsOnTime(content, catalogue, node))
 
-/** Whether a condition depends on the scheduled time. */
+/** Whether a condition before the writes depends on the scheduled time. */
 export const hasTimeCondition = (content: BundleContent, catalogue: Catalogue): boolean =>
-  content.plan.steps.some(({ id, kind }) => kind === 'flow' && dependsOnTime(content, catalogue, id))
+  content.plan.steps.some(
+    ({ id, kind }) =>
+      kind === 'flow' &&
+      dependsOnTime(content, catalogue, id) &&
+      !upstreamOf(content.plan.steps, id).some((step) => step.kind === 'settle'),
+  )
 
 /**
  * Returns the keys under which the module records a payday’s payment. It evaluates only the steps that compute the id, without the

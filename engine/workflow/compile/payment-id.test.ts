@@ -89,7 +89,8 @@ it.each([
 ])('finds the origin “%s” of a list from a stateful script that reads %s', (origin, type, wires) => {
   const keep: Node = ['stateful-script@1', { code: 'return inputs.a', inputs: { a: type }, output: 'json' }]
   const pay: Node = ['safe-calls@1', payListSettings()]
-  expect(compileWires(`${wires} > keep.a, keep.value > pay.items`, { ...NODES, keep, pay }).id?.main.origin).toBe(origin)
+  const result = compileWires(`${wires} > keep.a, keep.value > pay.items`, { ...NODES, keep, pay })
+  expect([result.id?.main.origin, JSON.stringify(result)]).toEqual([origin, expect.stringContaining('payment_may_be_skipped')])
 })
 
 it.each([

@@ -32,7 +32,7 @@ export function tracePaymentId(
     seen.add(key)
     const { brick, config, from } = wired
     const add = (origin: ValueOrigin) => {
-      // Rows keep their ids through a stateful brick. Its other inputs, such as a time, must not outrank the state.
+      // Rows keep their ids through a stateful script. Its other inputs, such as a time, must not outrank the state.
       if (!isBehindState || origin === 'field') sources.push({ ...ref, origin, ...(part && { part }) })
     }
     if (brick.kind === 'trigger' || brick.kind === 'observe') {
@@ -40,7 +40,7 @@ export function tracePaymentId(
       add(!origin || (origin === 'whole' && isPart) ? 'field' : origin)
     } else if (brick.stateful && (brick.state?.accumulatingOutputs?.includes(ref.port) !== false || !from[ref.port])) {
       add('state')
-      if (isList) for (const [name, input] of Object.entries(from)) if (name !== 'run') visit(input, true, part, true)
+      if (isList && brick.state?.code) for (const [name, input] of Object.entries(from)) if (name !== 'run') visit(input, true, part, true)
     } else {
       if (brick.randomness?.enablingSetting?.(config)) add('random')
       if (brick.data?.readsClock?.(config)) add('clock')

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import type { Database } from '../client'
+import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
 /** A version that starts to call a chain also searches the restores of this long before it, because it may replace a lost version. */
@@ -42,14 +42,15 @@ export const createScanStore = (db: Database): ScanStore => ({
   callScans: async (deployments) =>
     z.array(scanSchema).parse(await db.callScan.findMany({ where: { deploymentId: { in: [...deployments] } } })),
   async openCallScans(deployment, version, chains) {
-    // A cursor skips the versions that it has not followed, because retention may have deleted their runs.
+    // A cursor skips versions that it has not followed for days, because retention may have deleted their runs.
+    const isKept = Prisma.sql`excluded.version <= s.version + 1 or excluded.time_ms - s.time_ms < 7 * 86400000`
     await db.$executeRaw`insert into call_scan as s (deployment_id, chain, version, time_ms, searched_ms)
       select d.id, chain, v.n, greatest(d.calls_known_ms, v.created_ms), greatest(d.calls_known_ms, d.created_ms, v.created_ms - ${LOST_VERSION_MS})
       from deployment d join deployment_version v on v.deployment_id = d.id, unnest(${chains}::text[]) chain
       where d.id = ${deployment} and v.n = ${version}
       on conflict (deployment_id, chain) do update set version = greatest(s.version, excluded.version),
-        block = case when excluded.version <= s.version + 1 then s.block end,
-        time_ms = case when excluded.version <= s.version + 1 then s.time_ms else excluded.time_ms end`
+        block = case when ${isKept} then s.block end,
+        time_ms = case when ${isKept} then s.time_ms else excluded.time_ms end`
   },
   async moveCallScans(deployments, chain, { number, timeMs }) {
     // Rows are locked in id order, because several engines move the same cursors.

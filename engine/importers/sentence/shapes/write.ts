@@ -12,9 +12,7 @@ const SAMPLE_SIGNATURE = 'setPrice(uint256 price)'
 
 /** Whether a function’s integer is an amount to move, judging by the names. The value that a sentence watches must not become that. */
 const movesFunds = (signature: string): boolean =>
-  /^(?:pay(?:out)?|transfer|withdraw|deposit|mint|burn|redeem|repay|refund|fund)(?![a-z])\w*\(u?int\d*(?: _?(?:value|wad|assets|shares))?\)$/.test(
-    signature,
-  ) ||
+  /^(?:pay|transfer|withdraw|deposit|mint|burn|redeem|repay|refund|fund)(?![a-z])|^payout\w*\(\w+ (?:value|sum|tokens)\)/.test(signature) ||
   (/amount\w*\)$/i.test(signature) && !/^(?:set|update|report|record|submit)/.test(signature))
 
 /** The function that a contract write calls. */

@@ -53,12 +53,12 @@ export async function planLists(
     await storeRowItems(deps, job, selection)
     const { due, paid, records } = selection
     const held = selection.held.filter((row) => !isUncompared(row, records))
-    const uncompared = selection.held.length - held.length
+    const uncompared = selection.held.filter((row) => isUncompared(row, records))
     dueRows[node] = positionsOf(due)
-    otherRows[node] = { paid: positionsOf(paid), held: positionsOf(held) }
+    otherRows[node] = { paid: positionsOf(paid), held: positionsOf(held), uncompared: positionsOf(uncompared) }
     if (paid.length > 0) remarks.push(`${paid.length} of ${list.rows.length} items had already been paid or marked as done.`)
-    if (uncompared > 0)
-      remarks.push(`${uncompared} of ${list.rows.length} items had a paid id, but could not be compared with its payment.`)
+    if (uncompared.length > 0)
+      remarks.push(`${uncompared.length} of ${list.rows.length} items had a paid id, but could not be compared with its payment.`)
     if (held.length > 0) remarks.push(describeHeld(held.map(({ refusal }) => refusal)))
   }
   return { agreement: { ...agreement, dueRows, otherRows }, remarks }

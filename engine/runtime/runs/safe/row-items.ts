@@ -77,7 +77,7 @@ export async function replacedByLists(
   return bundle.content.settlements.flatMap(({ node, account }) => {
     const [list, due = [], others] = [lists.get(node), ownEntryOf(dueRows, node), ownEntryOf(otherRows, node)]
     return list && account && others
-      ? coveredBatchKeys(jobKeyOf(account), rowsAt(list, [...due, ...others.paid, ...others.held]), openKeys)
+      ? coveredBatchKeys(jobKeyOf(account), rowsAt(list, [...due, ...others.paid, ...others.held, ...(others.uncompared ?? [])]), openKeys)
       : []
   })
 }

@@ -43,13 +43,16 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
 /** Warns unless a payment’s id, or else the deduplication of its message, identifies the work. */
 function checkId(write: ResolvedNode, { ids, allowances }: SettleAccount, nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trace = ({ node }: ResolvedNode, ids: NonNullable<SettleAccount['ids']>) =>
-    tracePaymentId(node.id, { ids }, (id) => nodes.find((one) => one.node.id === id))?.main
+    tracePaymentId(node.id, { ids }, (id) => nodes.find((one) => one.node.id === id))
   function deduplicates(one: ResolvedNode): boolean {
     const keys = one.config && one.brick.state?.storedKeys?.(one.config)
-    if (keys) return trace(one, { input: keys.input, ...(keys.format && { field: keys.format }) })?.origin === 'field'
+    if (keys) return trace(one, { input: keys.input, ...(keys.format && { field: keys.format }) })?.main.origin === 'field'
     return one.brick.state?.writesOnce === true
   }
-  const source = ids && trace(write, ids)
+  const id = ids && trace(write, ids)
+  // A stateful script may pass a source’s ids on, or number the rows itself.
+  const scripted = id?.sources.find(({ node }) => nodes.some((one) => one.node.id === node && one.brick.state?.code))
+  const source = (id?.main.origin === 'field' && ids?.field !== undefined && scripted) || id?.main
   // A list that is typed in has an id for each of its rows.
   const isSuspect = ids
     ? source && (source.origin !== 'constant' || ids.field === undefined)
