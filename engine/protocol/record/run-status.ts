@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type RunStatus, runEndSchema } from './statuses'
+import { runEndSchema } from './statuses'
 
 /**
  * What started a run, as the SQL function `classify_run` decides it. `lost_work` is created as `skipped`, to record work that got no run.
@@ -61,6 +61,3 @@ export type RunState = z.output<typeof runStateSchema>
 /** Whether a settling run has no report left to send or to follow. In SQL it is `has_only_effects_left`. */
 export const hasOnlyEffectsLeft = ({ waitsFor }: Pick<RunState, 'waitsFor'>): boolean =>
   waitsFor === 'write_result' || waitsFor === 'effect_attempt' || waitsFor === 'effect_retry'
-
-/** The statuses in which an owner may cancel a run, because nothing has been sent to a chain and no effect is due. */
-export const CANCELLABLE: readonly RunStatus[] = ['due', 'observing', 'attesting']

@@ -2,7 +2,7 @@
 
 import { sightingSchema } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
-import type { UnknownCall } from '../../protocol/record/fence'
+import type { UnknownCall } from '../../protocol/health/fence'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'

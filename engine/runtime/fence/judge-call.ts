@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { describeTimeOfCall, type UnknownCall } from '../../protocol/record/fence'
+import { describeTimeOfCall, type UnknownCall } from '../../protocol/health/fence'
 import type { Fence } from './read-fence'
 import { ANY_SLOT } from './record-calls'
 

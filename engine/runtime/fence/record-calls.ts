@@ -2,7 +2,7 @@
 
 import type { Hex } from 'viem'
 import { operatorsOf } from '../../protocol/deploy/terms'
-import type { UnknownCall } from '../../protocol/record/fence'
+import type { UnknownCall } from '../../protocol/health/fence'
 import { workOf } from '../../protocol/settle/payload/work'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import { CANCELLABLE } from '../../protocol/record/run-status'
+import { CANCELLABLE } from '../../protocol/record/cancellable'
 import { loadOwnedRun } from './own-run'
 import { reportUnapproved, type VaultDeps } from './proposals/report-unapproved'
 
