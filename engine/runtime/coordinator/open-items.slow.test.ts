@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
+import { scanCalls } from '../fence/scan-loop'
 import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
-import { resumeSettling } from '../tx-monitor/reorg'
 import { openHome } from '../use-cases/recovery/installations.fixture'
 import { CHAIN, dedupe, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
 import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
@@ -206,13 +206,13 @@ test('an item that was open in a backup closes by itself if its call was signed 
   // The engine starts without the chain, as it does when the chain’s RPC URL is wrong, and gets it later.
   const chains = new Map()
   const starting = { ...restored.deps, chains }
-  await resumeSettling(starting)
+  await scanCalls(starting)
   await again.step()
   expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
   for (const [id, chain] of restored.deps.chains) chains.set(id, chain)
-  await resumeSettling(starting)
+  await scanCalls(starting)
   const [retried, other] = await again.finish()
-  expect([retried.status, await queue.paid()]).toEqual(['settled', [[1]]])
+  expect([retried.status, await queue.paid()]).toEqual(['failed', [[1]]])
   expect(await openItems(again, restored)).toEqual([{ run: 2, kind: 'call', slot: 0, can_retry: true }])
   // A retry that the original installation signed just before the restore could still be delivered.
   expect(other.wakeMs).not.toBeNull()

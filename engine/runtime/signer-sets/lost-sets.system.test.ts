@@ -35,6 +35,8 @@ test('a restored installation settles on a chain that has gone on for two days s
   await restoreFrom(at('file'), { PHAT_DIR: at('new'), DATABASE_URL: url })
   // The original has recorded its backup, and the copy its restore.
   for (const one of [url, databaseUrl]) await ask(one, 'update instance set backup_ms = null, restore = null')
+  // A restore also skips the owners’ nonces.
+  await ask(url, 'update owner set min_nonce = default')
   expect(await fingerprint(url)).toEqual(await fingerprint(databaseUrl))
   const backedUpMs = clock.nowMs()
   for (let day = 0; day < 2; day++) {
