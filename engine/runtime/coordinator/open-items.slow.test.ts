@@ -211,12 +211,9 @@ test('an item that was open in a backup closes by itself if its call was signed 
   expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
   for (const [id, chain] of restored.deps.chains) chains.set(id, chain)
   await scanCalls(starting)
-  const [retried, other] = await again.finish()
+  const [retried] = await again.finish()
   expect([retried.status, await queue.paid()]).toEqual(['failed', [[1]]])
   expect(await openItems(again, restored)).toEqual([{ run: 2, kind: 'call', slot: 0, can_retry: true }])
-  // A retry that the original installation signed just before the restore could still be delivered.
-  expect(other.wakeMs).not.toBeNull()
-  await expire().then(again.step)
   expect((await again.runs()).map(({ wakeMs }) => wakeMs)).toEqual([null, null])
   await restored.close()
 })

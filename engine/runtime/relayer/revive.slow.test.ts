@@ -74,13 +74,17 @@ test.each([false, true])('the next run writes a feed that was left out, although
   expect((await queue.finish()).at(-1).status).toBe('settled')
 })
 
-test('a call and a feed write that a Polkadot account has submitted count as delivered, once', async () => {
+test('what a Polkadot account has submitted is made once, and a call is an open item because its values cannot be read', async () => {
   const [orders, feed] = [await openOrders(OPERATORS), await openQueue(coordinator, rowGraph(feedWrite), secondGeneration(OPERATORS))]
   for (const queue of [orders, feed])
     for (const isHeld of [false, true]) {
       submitNatively({ isHeld })
       const run = (await queue.send(isHeld ? 2 : 1).then(queue.finish)).at(-1)
-      expect([run.status, run.reason, await openItems(queue)]).toEqual(['settled', expect.not.stringContaining('ignored'), []])
+      expect([run.status, run.reason, (await openItems(queue)).length]).toEqual(
+        queue === feed
+          ? ['settled', expect.not.stringContaining('ignored'), 0]
+          : ['failed', expect.stringContaining('It is unknown whether'), isHeld ? 2 : 1],
+      )
     }
   expect([await orders.paid(), await feed.rounds()]).toMatchObject([[[1, 2]], [{ value: 1 }, { value: 2 }]])
 })
