@@ -16,6 +16,7 @@ CREATE TABLE "payday" (
 -- A scheduled run that the upgrade interrupts may be a payday. The engine drops the rows of workflows that owe none.
 INSERT INTO "payday" ("deployment_id", "from_ms", "until_ms", "version", "cause")
   SELECT "deployment_id", "due_ms", "due_ms", "version", 'delay' FROM "run" WHERE "ended_ms" IS NULL AND "kind" = 'schedule'
+    AND "deployment_id" IN (SELECT "id" FROM "deployment" WHERE "status" <> 'closed')
   ON CONFLICT DO NOTHING;
 
 -- A cursor never passes an owed time without recording it.
