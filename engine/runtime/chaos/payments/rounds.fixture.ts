@@ -78,7 +78,7 @@ export async function openRounds(world: World) {
   }
 
   async function play(round: Round) {
-    const { customers = [], owners = [], outsiders = [], trouble = 'none', endsWhen = 'final' } = round
+    const { customers = [], owners = [], outsiders = [], disruption = 'none', endsWhen = 'final' } = round
     const moveOf = <Move>(moves: Move[], job: Job) => moves[jobs.indexOf(job) % moves.length] ?? 'none'
     if (round.followsDowntime) {
       await chain.mine(1)
@@ -88,7 +88,7 @@ export async function openRounds(world: World) {
       count(tally, 'deleted runs', await main.prune())
     }
     clock.shiftWallClock(ROUND_MS - (clock.nowMs() % ROUND_MS))
-    noteAll(`--- round ${played}, trouble: ${trouble}, ends when ${endsWhen}`)
+    noteAll(`--- round ${played}, disruption: ${disruption}, ends when ${endsWhen}`)
     enterPaydays(world)
     await playAdmin(round)
     for (const job of jobs) {
@@ -97,16 +97,16 @@ export async function openRounds(world: World) {
       if (job.workflow.work === 'list') await world.setAboveThreshold(job, played % 2 === 0)
     }
     await main.sendCopies()
-    if (isRefusing !== (trouble === 'refusals')) await world.setRefusing(!isRefusing)
-    isRefusing = trouble === 'refusals'
+    if (isRefusing !== (disruption === 'refusals')) await world.setRefusing(!isRefusing)
+    isRefusing = disruption === 'refusals'
     await chain.mine(2)
     if (second) await work(second.copy).then(() => chain.mine(2))
-    await work(main, trouble === 'kill' ? round.crashAfterWrites : undefined)
-    if (trouble === 'drop') await chain.dropPending()
+    await work(main, disruption === 'kill' ? round.crashAfterWrites : undefined)
+    if (disruption === 'drop') await chain.dropPending()
     for (const job of jobs) if (moveOf(outsiders, job) !== 'none') await submitReports(job, moveOf(outsiders, job) === 'whileLocked')
     if (endsWhen !== 'pending') {
       await chain.mine(1)
-      if (trouble === 'reorg') await Promise.all([main.engine.monitor(), world.submittedRuns()]).then(() => chain.reorg(1, 0))
+      if (disruption === 'reorg') await Promise.all([main.engine.monitor(), world.submittedRuns()]).then(() => chain.reorg(1, 0))
       if (endsWhen === 'final') await world.finalize()
       await work(main)
     }

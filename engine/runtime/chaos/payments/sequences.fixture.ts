@@ -17,7 +17,7 @@ export interface Round {
   owners?: OwnerMove[]
   /** How an outsider submits a job’s two newest reports before the relayer. */
   outsiders?: ('none' | 'directly' | 'whileLocked')[]
-  trouble?: 'none' | 'kill' | 'drop' | 'reorg' | 'refusals'
+  disruption?: 'none' | 'kill' | 'drop' | 'reorg' | 'refusals'
   crashAfterWrites?: number
   /** Whether the round ends while its transactions are `pending` or only `mined`. */
   endsWhen?: 'pending' | 'mined' | 'final'
@@ -45,7 +45,7 @@ const round = fc.record({
     ),
   ),
   outsiders: exactly(NAMES.length, fc.constantFrom('none', 'none', 'none', 'none', 'directly', 'whileLocked')),
-  trouble: fc.constantFrom('none', 'none', 'none', 'kill', 'kill', 'drop', 'reorg', 'refusals'),
+  disruption: fc.constantFrom('none', 'none', 'none', 'kill', 'kill', 'drop', 'reorg', 'refusals'),
   crashAfterWrites: fc.integer({ min: 1, max: 25 }),
   endsWhen: fc.constantFrom('pending', 'mined', 'final', 'final'),
 })
