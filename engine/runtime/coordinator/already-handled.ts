@@ -13,12 +13,15 @@ import { targetReaderOf } from '../runs/target-reader'
  * `checkRecoveredCalls` compares the one that the nodes have signed.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
-  const { content } = loaded.bundle
+  const { isOpen, ...why } = judgeHandledRun(deps.catalogue, loaded.bundle.content, await isWrittenSince(deps, loaded, observedMs))
+  await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(!isOpen && { openItems: [] }) })
+}
+
+/** Explains why a handled run is skipped, and decides whether it is an open item. */
+export function judgeHandledRun(catalogue: RuntimeDeps['catalogue'], content: PreparedRun['bundle']['content'], areWritesOnChain: boolean) {
   // A pay list has an unknown number of reports and held rows, so its first report does not show that it is complete.
-  const hasList = content.plan.steps.some(({ brick, version, config }) =>
-    findBrick(deps.catalogue, brick, version)?.data?.payList?.(config),
-  )
-  const isWritten = !hasList && (await isWrittenSince(deps, loaded, observedMs))
+  const hasList = content.plan.steps.some(({ brick, version, config }) => findBrick(catalogue, brick, version)?.data?.payList?.(config))
+  const isWritten = !hasList && areWritesOnChain
   const handled = 'The nodes have already handled this message, before a restore, a recovery or an outage.'
   // The steps after a write wait for finality, so the former installation may have stopped before them.
   const hasStepsAfter = awaitedWrites(content, content.settlements).length > 0
@@ -36,13 +39,7 @@ export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, obs
           ? 'Send the list as a new message, which pays only unpaid ids but repeats the workflow’s other steps. Then dismiss this item.'
           : 'Check its receivers. If it is missing, send it as a new message.',
       }
-  await endRun(
-    deps,
-    loaded.run,
-    'skipped',
-    { ...why, code: 'already_handled' },
-    { ...change, ...(isWritten && !hasStepsAfter && { openItems: [] }) },
-  )
+  return { ...why, isOpen: !isWritten || hasStepsAfter }
 }
 
 /** Whether the chain shows all writes of a run that was observed at `observedMs`. Returns false if it cannot be read. */
