@@ -9,6 +9,8 @@ import { withDatabaseOf } from './lock-folder'
 import { instanceIn } from './source'
 
 const MAX_LISTED = 20
+const UNSENT_REPORTS =
+  'Anyone can deliver a report that the original signed until it expires, after 10 minutes by default. If simulated workers make payments without an id, let this copy run only once the original has been stopped for that long.'
 
 type Replaced = { rows: ReplacedRows; changedMs: number }
 
@@ -52,6 +54,7 @@ export async function describeReview(query: Query): Promise<string[]> {
   return [
     ...(sections.length > 0 ? ['Review these, which may have been paused or revoked after the backup:', ...sections] : []),
     'All sessions and invitations have ended.',
+    UNSENT_REPORTS,
     (await readRestore(query))?.state === 'held'
       ? 'This copy starts ON HOLD: nothing runs, and its API tokens, links, wallet sign-ins and status pages are off, until an admin confirms.'
       : 'Warning: this copy runs as soon as it starts; --hold prevents that. Archiving and the outside monitor’s pings wait until an admin confirms.',
