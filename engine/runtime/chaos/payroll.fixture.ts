@@ -35,10 +35,13 @@ export const payrollAbi = parseAbi([
 ])
 
 /** Returns the runtime code of a contract that records payments. */
-export function compilePayroll(): Hex {
+export const compilePayroll = (): Hex => compileContract('Payroll', PAYROLL)
+
+/** Returns the runtime code of a contract in a Solidity source. */
+export function compileContract(name: string, content: string): Hex {
   const settings = { evmVersion: 'cancun', outputSelection: { '*': { '*': ['evm.deployedBytecode.object'] } } }
-  const output = JSON.parse(solc.compile(JSON.stringify({ language: 'Solidity', sources: { a: { content: PAYROLL } }, settings })))
-  return `0x${output.contracts.a.Payroll.evm.deployedBytecode.object}`
+  const output = JSON.parse(solc.compile(JSON.stringify({ language: 'Solidity', sources: { a: { content } }, settings })))
+  return `0x${output.contracts.a[name].evm.deployedBytecode.object}`
 }
 
 /** Reads a payroll’s payments, oldest first, each with the time of its block. */

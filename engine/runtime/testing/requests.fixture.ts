@@ -39,6 +39,26 @@ export const requestData = (fields: Record<string, unknown>): Hex =>
 export const functionsData = (change: Record<string, unknown> = {}): Hex =>
   requestData({ codeLocation: 0, language: 0, source: SAMPLE_FUNCTIONS_SOURCE, args: ['ETH'], ...change })
 
+/** Encodes the call with which a consumer sends a request. Only Any API takes a nonce. */
+export function requestCall(
+  protocol: RequestProtocol,
+  { data, confirmations = 0 }: { data?: Hex; confirmations?: number },
+  nonce = 1n,
+): Hex {
+  if (protocol === 'functions')
+    return encodeFunctionData({
+      abi: requestsAbi,
+      functionName: 'sendRequest',
+      args: [1n, data ?? functionsData(), 1, 150_000, zeroHash],
+    })
+  if (protocol === 'any-api') {
+    const args = [stringToHex(SAMPLE_JOB_ID), '0x12345678', nonce, 1n, data ?? requestData({ symbol: 'ETH' })] as const
+    return encodeFunctionData({ abi: sampleOperatorAbi, functionName: 'request', args })
+  }
+  const request = { keyHash: zeroHash, subscription: 1n, confirmations, callbackGas: 150_000, words: 2, extraArgs: '0x' } as const
+  return encodeFunctionData({ abi: randomnessAbi, functionName: 'requestRandomWords', args: [request] })
+}
+
 let opened = 0
 
 /** Deploys a protocol’s template for a new scripted consumer. An engine must run before `ask` is called, to create the router. */
@@ -74,28 +94,13 @@ export async function openRequests(installation: Installation, protocol: Request
   const receiver = (await installation.engine.getDeployment(deployment)).targets[point.node]?.[0]?.receiver ?? '0x'
 
   let nonce = 0n
-  function callOf({ data, confirmations = 0 }: { data?: Hex; confirmations?: number }): Hex {
-    if (protocol === 'functions')
-      return encodeFunctionData({
-        abi: requestsAbi,
-        functionName: 'sendRequest',
-        args: [1n, data ?? functionsData(), 1, 150_000, zeroHash],
-      })
-    if (protocol === 'any-api') {
-      const args = [stringToHex(SAMPLE_JOB_ID), '0x12345678', ++nonce, 1n, data ?? requestData({ symbol: 'ETH' })] as const
-      return encodeFunctionData({ abi: sampleOperatorAbi, functionName: 'request', args })
-    }
-    const request = { keyHash: zeroHash, subscription: 1n, confirmations, callbackGas: 150_000, words: 2, extraArgs: '0x' } as const
-    return encodeFunctionData({ abi: randomnessAbi, functionName: 'requestRandomWords', args: [request] })
-  }
-
   const runs = async () => (await installation.engine.listRuns({ deployment, limit: 500 })).sort((a, b) => a.number - b.number)
   return {
     ...{ client, miner: minerOf(url), graph, terms, deployment, consumer, receiver, send, createConsumer, runs },
     /** Sends a request in a block of its own, and returns the request’s log. */
     async ask({ from = consumer, ...request }: { from?: Hex; data?: Hex; confirmations?: number } = {}) {
       await expect.poll(() => client.getCode({ address: receiver }), eventually).toBeTruthy()
-      return (await send(from, scriptedConsumerAbi, 'request', [receiver, callOf(request)])).logs[0]
+      return (await send(from, scriptedConsumerAbi, 'request', [receiver, requestCall(protocol, request, ++nonce)])).logs[0]
     },
     configure: (behaviour: number, gasToUse = 0n) => send(consumer, scriptedConsumerAbi, 'configure', [behaviour, gasToUse, '0x']),
     /** The number of callbacks that the consumer has accepted. */

@@ -5,8 +5,9 @@ import { Fault } from '../../../../bricks/kit'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { recoveryRequestMessage } from '../../../protocol/deploy/recovery-request'
 import { operatorsOf } from '../../../protocol/deploy/terms'
+import { answerOf } from '../../../protocol/settle/request-contract'
 import { loadVersion } from '../../runs/load'
-import type { TestOwner } from '../../testing/installation.fixture'
+import { bundleOf, type TestOwner } from '../../testing/installation.fixture'
 import { secondGeneration } from '../../testing/second-generation.fixture'
 import { createDeploymentCache } from '../../use-cases/deployment-cache'
 import { createRunRateLimiter } from '../../use-cases/limits/run-rate-limit'
@@ -55,7 +56,8 @@ export async function deploy(
 ): Promise<Hex> {
   const { nonce } = await envelopeOf(engine, owner)
   const graph = graphOf(workflow, places, revision)
-  const contract = graph.nodes.some(({ brick }) => brick === 'safe-calls') ? 'safe' : places.payroll
+  const answer = workflow.answers && answerOf(bundleOf(graph).content)
+  const contract = graph.nodes.some(({ brick }) => brick === 'safe-calls') ? 'safe' : (answer?.contract ?? places.payroll)
   const terms: Partial<DeploymentTerms> = {
     ...secondGeneration(hasNodes ? OPERATORS : []),
     ...(hasNodes && deployment && (await engine.api().hasStateToCarry(deployment)) && { carriesState: true }),

@@ -2,25 +2,23 @@ import { copyFileSync, mkdtempSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Hex } from 'viem'
+import { vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { createStore } from '../../../adapters/prisma/store'
 import { createTestDatabase } from '../../../adapters/prisma/test-database'
-import { readerOf } from '../../../protocol/chain-watch/reader'
-import { chainOverHttp } from '../../../protocol/observe/chain-reads'
-import { createCachedChainReader } from '../../chain-triggers/cached-chain-reader'
-import { createChainPoller } from '../../chain-triggers/poll-chain'
-import { createRunStarter } from '../../chain-triggers/start-runs'
+import { startContractCreator } from '../../chain-triggers/request-contracts'
 import { chainOf } from '../../deps'
 import { pruneBatch } from '../../maintenance/retention'
 import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
 import { lowerAddress } from '../../relayer/relay'
-import { tick } from '../../scheduler/tick'
+import { eventually } from '../../testing/requests.fixture'
 import { CHAIN } from '../model/chain.fixture'
 import { type ModelBackup, openModelEngine } from '../model/engine.fixture'
 import type { LaggingModel } from '../model/lagging-model.fixture'
 import { OPERATORS } from '../model/open-model.fixture'
 import { createOutsider } from '../model/outsider.fixture'
 import type { Acceptance, Job } from './ledger.fixture'
+import { pollChain, pollSchedules } from './triggers.fixture'
 import { DOWNTIME_DAYS } from './workflows.fixture'
 
 const SETUP_POLL_MS = 400
@@ -53,7 +51,6 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
   // The web process caches its reads for a block of real time, in which the model mines hundreds.
   for (const [id, cached] of engine.api().chains) Object.assign(cached, coordinator.deps.chains.get(id))
   const memory: Memory = new Set(backup?.memory)
-  const readerOn = (id: string) => readerOf(chainOverHttp(coordinator.http), id)
 
   /** The engine’s loops try again after a transient fault, as the next turn does. */
   function onError(error: unknown) {
@@ -61,12 +58,12 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
     log(error.message)
   }
 
-  /** A run that registers its signers waits for that transaction, so blocks go on while one is pending. */
+  /** Registering signers or creating a request contract waits for a transaction, so blocks go on while one is pending. */
   async function miningSetups<Result>(work: Promise<Result>): Promise<Result> {
     const ended = Promise.allSettled([work])
     while (!(await Promise.race([ended, sleep(SETUP_POLL_MS)]))) {
       const nonces = await store.openNonces(CHAIN, lowerAddress(chainOf(deps, CHAIN).relayer))
-      if (!nonces.some(({ purpose }) => purpose === 'signer_set')) continue
+      if (!nonces.some(({ purpose }) => purpose === 'signer_set' || purpose === 'request_contract')) continue
       await chain.mine(1, 0, 1_000)
       await engine.monitor()
     }
@@ -77,15 +74,21 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
     ...{ engine, memory, reportsOf: createOutsider(engine, chain).collect },
     /** The runs of the fences that it has raised. */
     fences: new Map<Job, Set<Hex>>(),
+    /** Lets the engine create the contract that takes a new deployment’s requests, and returns its address. */
+    async createRequestContract(deployment: Hex): Promise<Hex> {
+      const address = (await engine.api().getDeployment(deployment)).targets.pay1?.[0]?.receiver
+      if (!address) throw new Error(`${deployment} has no target.`)
+      const creator = startContractCreator(engine.deps(), CHAIN, { clock, onError: log })
+      await miningSetups(vi.waitUntil(() => chain.reader.getCode({ address }), eventually).finally(creator.stop))
+      return address
+    },
     /** Gives the scheduler and the chain triggers one turn. `sinceMs` is the end of the last downtime. */
     async trigger(sinceMs: number) {
-      await tick(engine.deps(), undefined, Math.max(sinceMs, engine.deps().gaps?.at(-1)?.toMs ?? 0))
-      const poller = createChainPoller(engine.deps(), createCachedChainReader(readerOn(CHAIN)))
-      for (let isBehind = true; isBehind; ) ({ isBehind } = await poller.pollOnce(new Set(), new Map()))
+      await pollSchedules(engine.deps(), coordinator.http, sinceMs)
+      for (const id of await store.followedChains()) await pollChain(engine.deps(), coordinator.http, id)
     },
     /** Gives the other loops one turn. Returns whether the engine was killed meanwhile. */
     async work(crashAfterWrites?: number): Promise<boolean> {
-      await createRunStarter(engine.deps(), readerOn, CHAIN)()
       return miningSetups(engine.run(Number.POSITIVE_INFINITY, crashAfterWrites, onError))
     },
     async sendCopies() {

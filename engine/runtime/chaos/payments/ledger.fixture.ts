@@ -10,6 +10,8 @@ import type { Places, Workflow } from './workflows.fixture'
 export interface Order {
   id: number
   owedMs: number
+  /** What stands for it where its id does not appear: a request’s id, or the data of a Substrate event. */
+  alias?: Hex
   /** The installation’s replies to the requests for it. */
   accepted: Acceptance[]
   /** The last webhook message that asked for it. */
@@ -36,6 +38,8 @@ export interface Job {
   places: Places
   owner: TestOwner
   deployment: Hex
+  /** The contract that logs its orders: the one that takes its requests, or else the shop. */
+  emitter: Hex
   /** Whether its owner names operators when the sequence says so. */
   changesToOperators: boolean
   orders: Order[]
@@ -56,8 +60,9 @@ export interface Job {
 
 export const recipientOf = ({ id }: Order): Hex => numberToHex(id, { size: 20 })
 
-/** Whether a text, such as calldata or an event, holds an order’s id or recipient. */
-export const mentions = (text: string, order: Order): boolean => text.includes(recipientOf(order).slice(2))
+/** Whether a text, such as calldata or an event, holds an order’s id, recipient or alias. */
+export const mentions = (text: string, order: Order): boolean =>
+  [recipientOf(order), order.alias].some((hex) => hex && text.includes(hex.slice(2)))
 
 /** An order’s amount in whole tokens. Neighbouring orders differ, so that one cannot pass for another. */
 export const amountOf = ({ id }: Order): number => 1 + (id % 97)

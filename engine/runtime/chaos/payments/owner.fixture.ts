@@ -10,7 +10,7 @@ import { sendMessage } from './customers.fixture'
 import { type Item, listItems } from './items.fixture'
 import type { Job } from './ledger.fixture'
 import { checkFence } from './rule.fixture'
-import { graphOf, WORKFLOWS, type WorkflowName } from './workflows.fixture'
+import { graphOf, WORKFLOWS, type Workflow, type WorkflowName } from './workflows.fixture'
 import type { World } from './world.fixture'
 
 /** To `attend` is to end a pause, and to do what each open item says. */
@@ -21,14 +21,17 @@ export type Committee = 'simulated workers' | 'nodes' | 'simulated workers, then
 const MAX_RETRIES_AT_ONCE = 1
 
 /** Deploys a workflow, and has the Safe grant its job. */
-export async function createJob(world: World, { engine }: Copy, name: WorkflowName, committee: Committee) {
-  const parts = { workflow: WORKFLOWS[name], places: await world.createPlaces(), owner: engine.createOwner(`owner ${world.jobs.length}`) }
+export async function createJob(world: World, { engine, createRequestContract }: Copy, name: WorkflowName, committee: Committee) {
+  const workflow: Workflow = WORKFLOWS[name]
+  const parts = { workflow, places: await world.createPlaces(workflow), owner: engine.createOwner(`owner ${world.jobs.length}`) }
   const deployment = await deploy(engine, parts, { revision: 1, hasNodes: committee === 'nodes' })
   const account = accountOf(bundleOf(graphOf(parts.workflow, parts.places, 1)).content, engine.deps().catalogue, 'pay1')
   if (account) await world.safe.grant(account, forwarderAddress({ anchor: ANCHOR_ADDRESS, deployment }))
+  const emitter = workflow.answers ? await createRequestContract(deployment) : parts.places.shop
   world.jobs.push({
     ...{ ...parts, deployment, name: `${name} on ${committee}`, changesToOperators: committee === 'simulated workers, then nodes' },
     ...{
+      emitter,
       orders: [],
       presses: new Set(),
       settled: [],

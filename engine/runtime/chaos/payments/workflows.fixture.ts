@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { SAMPLE_FUNCTIONS_SOURCE } from '../../../contracts/sample-addresses'
 import type { Graph } from '../../../workflow/graph/graph'
 import { senderKey } from '../../testing/webhook.fixture'
 import { CHAIN } from '../model/chain.fixture'
@@ -14,7 +15,7 @@ export const PAYDAYS_MS = [0, DOWNTIME_DAYS].flatMap((day) =>
 )
 export const ORDER_EVENT = 'Ordered(uint256 id)'
 
-/** Where a workflow reads, pays and announces. `shop` emits the events, and its balance is what a threshold watches. */
+/** Where a workflow reads, pays and announces. `shop` emits the events or sends the requests, and a threshold watches its balance. */
 export interface Places {
   origin: string
   safe: Hex
@@ -22,6 +23,9 @@ export interface Places {
   payroll: Hex
   shop: Hex
 }
+
+/** Each job watches a Substrate chain of its own. */
+export const substrateChainOf = ({ shop }: Places) => `polkadot:${shop.slice(-32)}`
 
 type Brick = [id: string, brick: string, version: number, config?: Graph['nodes'][number]['config']]
 
@@ -32,11 +36,27 @@ export interface Workflow {
   transfers?: boolean
   /** Whether a pause waives the paydays in it, because the owner has not said that each is owed. */
   isWaivedByPause?: boolean
+  /** The protocol of its events, if they are requests. The consumer calls the payroll when it gets an answer. */
+  answers?: 'functions' | 'vrf'
+  /** Whether its events are transfers on a Substrate chain, whose amounts are the orders’ ids. */
+  watchesSubstrate?: boolean
   bricks(places: Places): Brick[]
   wires: string[]
 }
 
 const CONFIRMED = { chain: CHAIN, finality: 'confirmations', confirmations: 1 }
+const TRANSFER_EVENT = {
+  kind: 'event',
+  pallet: 'Balances',
+  name: 'Transfer',
+  index: [10, 2],
+  types: [{ is: 'account' }, { is: 'uint', bits: 128 }],
+  fields: [
+    ['from', 0],
+    ['to', 0],
+    ['amount', 1],
+  ],
+}
 const FIELDS = { id: 'decimal', to: 'address(evm)', amount: 'decimal' }
 const INTERVAL: Brick = ['start', 'interval', 1, { everyMs: 2 * ROUND_MS, spreadMs: 0 }]
 const CRON: Brick = ['start', 'cron', 1, { expression: `*/3 12 1,${1 + DOWNTIME_DAYS} 1 *`, timeZone: 'UTC', punctual: true }]
@@ -166,6 +186,48 @@ export const WORKFLOWS = {
     work: 'payday',
     bricks: (at) => [CRON, DAY, safeCalls(at, { owedEachTime: true, calls: [record(at)] })],
     wires: ['start.scheduled day.value', 'day.value pay.id'],
+  },
+  newestByPrice: {
+    work: 'newest',
+    bricks: (at) => [
+      // The salary rises by less than the threshold in one round, so only some polls start a run.
+      ['start', 'price-move', 3, { source: 'url', url: `${at.origin}/source`, path: '$.salary', percent: '1.2', everyMs: ROUND_MS }],
+      ...reads(at, 'newest', 'decimal'),
+      DEDUPE,
+      WRITE,
+      tell(at),
+    ],
+    wires: [...READS, ...writesOnce('agree.value')],
+  },
+  request: {
+    work: 'event',
+    answers: 'functions',
+    bricks: (at) => [
+      ['start', 'request', 2, { chain: CHAIN, protocol: 'functions', consumers: [at.shop], source: SAMPLE_FUNCTIONS_SOURCE }],
+      ['select', 'json-select', 6, { path: '$[0]', as: 'decimal' }],
+      ['pay', 'answer', 1, { protocol: 'functions', decimals: 0 }],
+    ],
+    wires: ['start.request pay.request', 'start.args select.json', 'select.value pay.response'],
+  },
+  randomRequest: {
+    work: 'event',
+    answers: 'vrf',
+    bricks: (at) => [
+      ['start', 'random-request', 2, { chain: CHAIN, consumers: [at.shop] }],
+      ['pay', 'answer', 1, { protocol: 'vrf' }],
+    ],
+    wires: ['start.request pay.request'],
+  },
+  substrateEvent: {
+    work: 'event',
+    watchesSubstrate: true,
+    bricks: (at) => [
+      // Every block of the backfill window is read after the downtime, so the window is short.
+      ['start', 'substrate-event', 1, { chain: substrateChainOf(at), entry: TRANSFER_EVENT, backfillMs: 20 * ROUND_MS }],
+      WRITE,
+      tell(at),
+    ],
+    wires: ['start.amount pay.id', ...tells('start.amount')],
   },
 } satisfies Record<string, Workflow>
 

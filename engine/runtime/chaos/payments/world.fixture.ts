@@ -1,14 +1,18 @@
-import { concat, encodeFunctionData, type Hex, numberToHex, parseEther, toEventSelector } from 'viem'
+import { concat, encodeFunctionData, type Hex, parseEther, toEventSelector } from 'viem'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { quirkyTokenAbi } from '../../../contracts/test/receivers.gen'
 import type { Http } from '../../../interfaces'
+import { chainOfUrl } from '../../../protocol/observe/chain-reads'
+import { beaconReply } from '../../../simulator/market/beacon'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf, testKey } from '../../testing/saved-chain.fixture'
 import { openLaggingModel } from '../model/lagging-model.fixture'
 import { count, type Tally } from '../model/ledger.fixture'
 import { compilePayroll, payrollAbi } from '../payroll.fixture'
+import { compileConsumer } from './consumer.fixture'
+import { createEvents } from './events.fixture'
 import { amountOf, fieldsOf, type Job, type Order, recipientOf } from './ledger.fixture'
-import { ORDER_EVENT, type Places, ROUND_MS, START_MS } from './workflows.fixture'
+import { ORDER_EVENT, type Places, ROUND_MS, START_MS, type Workflow } from './workflows.fixture'
 
 const BLOCK_MS = 6_000
 const TOKEN_UNIT = 1_000_000
@@ -22,9 +26,16 @@ export type World = Awaited<ReturnType<typeof openWorld>>
 export async function openWorld(finalityLag: number, tally: Tally) {
   const jobs: Job[] = []
   const request: Http['request'] = async ({ url, headers, body }) => {
+    const reply = { status: 200, headers: { 'content-type': 'application/json' }, body: '{}', receivedAtMs: clock.nowMs() }
+    const chainId = chainOfUrl(url)
+    if (chainId) {
+      const result = await (await substrate(chainId)).request(JSON.parse(String(body)))
+      return { ...reply, body: JSON.stringify({ result }) }
+    }
+    const round = await beaconReply(clock.nowMs(), url)
+    if (round) return { ...reply, ...round }
     const job = jobs.find(({ places }) => url.startsWith(places.origin))
     if (!job) throw new Error(`No job uses ${url}.`)
-    const reply = { status: 200, headers: { 'content-type': 'application/json' }, body: '{}', receivedAtMs: clock.nowMs() }
     if (url.endsWith('/messages')) return receive(job, String(body), headers?.['idempotency-key'] ?? '').then(() => reply)
     const list = job.orders.filter(({ isWithdrawn }) => !isWithdrawn).map(fieldsOf)
     const salary = String(100 + (Math.floor(clock.nowMs() / ROUND_MS) % 60))
@@ -32,6 +43,7 @@ export async function openWorld(finalityLag: number, tally: Tally) {
   }
   const model = await openLaggingModel({ startMs: START_MS - ROUND_MS, blockTimeMs: BLOCK_MS, finalityLag, sources: { request } })
   const { chain, clock, installation } = model
+  const { substrate, emitOrder, eventsIn } = createEvents(chain, clock)
   const miner = minerOf(installation.anvil.url)
   const safe = await openSafe(installation.anvil.url)
   await safe.wallet.send({
@@ -64,18 +76,14 @@ export async function openWorld(finalityLag: number, tally: Tally) {
   }
 
   return {
-    ...{ ...model, jobs, safe, tally, note, timesPaid },
-    async createPlaces(): Promise<Places> {
+    ...{ ...model, jobs, safe, tally, note, timesPaid, emitOrder, eventsIn },
+    async createPlaces({ answers }: Workflow): Promise<Places> {
       const addressOf = (name: string): Hex => `0x${testKey(`${name} ${jobs.length}`).slice(-40)}`
       const [payroll, shop] = [addressOf('payroll'), addressOf('shop')]
       await miner.setCode({ address: payroll, bytecode: PAYROLL_CODE })
-      await miner.setCode({ address: shop, bytecode: SHOP_CODE })
+      await miner.setCode({ address: shop, bytecode: answers ? compileConsumer() : SHOP_CODE })
       return { origin: `https://job-${jobs.length}.example.com`, safe: safe.address, token: safe.token, payroll, shop }
     },
-    emitOrder: ({ places }: Job, { id }: Order) => chain.send(places.shop, numberToHex(id, { size: 32 }), true),
-    /** Returns the data of a job’s events in a range of blocks. */
-    eventsIn: async ({ places }: Job, fromBlock: bigint, toBlock: bigint) =>
-      (await chain.reader.getLogs({ address: places.shop, fromBlock, toBlock })).map(({ data }) => data).join(),
     setAboveThreshold: ({ places }: Job, isAbove: boolean) =>
       miner.setBalance({ address: places.shop, value: isAbove ? parseEther('2') : 0n }),
     /** Makes the token and every payroll refuse payments from the next block on, or accept them again. */
