@@ -113,7 +113,10 @@ test('a keeper whose call starts to revert turns red, alerts its owner, spends n
   })
 })
 
-test('orders whose calls expire stay open, until their owner has one signed again and dismisses the other', async ({ page, context }) => {
+test('orders whose calls expire stay open, until their owner has one signed again and dismisses the other', { tag: '@heavy' }, async ({
+  page,
+  context,
+}) => {
   const vault = await deployVault()
   await vault.setLocked(true)
   await installTestWallet(context, { uris: [`//Orders${vault.address.slice(2, 8)}`] })

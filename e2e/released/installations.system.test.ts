@@ -31,8 +31,8 @@ const cases = recordings.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
-// A backup holds the same data as the folder beside it, so the gate restores only the newest release’s, and those without a folder.
-const selected = cases.filter(({ name }, at) => IS_FULL_RUN || cases[at - 1]?.name !== name || name === releases.at(-1)?.commit)
+// The oldest release has had the most migrations, and the newest has the most features. packed-evidence.slow.test.ts migrates all of them.
+const selected = cases.filter(({ name }, at) => IS_FULL_RUN || at === 0 || name === releases.at(-1)?.commit)
 
 describe.each(selected)('release $name, started from its $source', ({ name: release, folder, source }) => {
   const expected = readReleased<Expected>(folder, 'expected.json')

@@ -5,6 +5,7 @@ import { privateKeyToAddress } from 'viem/accounts'
 import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
+import { IS_FULL_RUN } from '../contracts/model-share.fixture'
 import { defaultTimeouts } from './deps'
 import { DISPATCHERS, settingsFor } from './testing/dispatchers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
@@ -141,7 +142,7 @@ function readConsistentState(stateFile: string): string {
   return text
 }
 
-test.each(DISPATCHERS)(
+test.each(IS_FULL_RUN ? DISPATCHERS : [])(
   'three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once (%s)',
   {
     timeout: 600_000,
@@ -176,7 +177,7 @@ test.each(DISPATCHERS)(
   },
 )
 
-test.each(DISPATCHERS)(
+test.each(IS_FULL_RUN ? DISPATCHERS : [])(
   'an engine that hangs during runs and then resumes settles none twice, and has no worker sign again (%s)',
   {
     timeout: 300_000,

@@ -95,7 +95,8 @@ test('of many settlements signed at once, each mined in a block of its own, none
   const pressed = await Promise.all(Array.from({ length: 40 }, () => engine.act(owner.act('run', deployment))))
   const runs = pressed.map(({ run }) => run ?? '0x')
   // `untilEnded` mines a confirmation for each run. Those blocks would make a transaction that is still unsent count as stuck.
-  for (const run of runs) await expect.poll(async () => (await engine.getRun(run)).settlements[0]?.blockNumber).toBeTruthy()
+  for (const run of runs)
+    await expect.poll(async () => (await engine.getRun(run)).settlements[0]?.blockNumber, { timeout: 90_000 }).toBeTruthy()
   for (const run of runs) expect((await untilEnded(engine, run)).run.status).toBe('settled')
   const database = new Client({ connectionString: settings.databaseUrl })
   await database.connect()

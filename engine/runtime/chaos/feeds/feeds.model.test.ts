@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { FINALITY_LAG } from '../../../adapters/evm/full-node.fixture'
-import { shareOf } from '../../../contracts/model-share.fixture'
+import { IS_FULL_RUN } from '../../../contracts/model-share.fixture'
 import { count } from '../model/ledger.fixture'
 import { openFeeds } from './open-feeds.fixture'
 import { REGRESSIONS } from './regressions.fixture'
@@ -8,7 +8,7 @@ import { sampleSteps } from './sequences.fixture'
 import { INTERVAL_BLOCKS } from './workflows.fixture'
 
 const SEEDS = Array.from(
-  { length: Number(process.env.PHAT_TEST_SEED_COUNT ?? shareOf(6)) },
+  { length: Number(process.env.PHAT_TEST_SEED_COUNT ?? (IS_FULL_RUN ? 6 : 0)) },
   (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
 )
 /** With the first lag, runs become final among the disturbances. With the second, they do so afterwards, when their state is pruned. */
@@ -79,6 +79,7 @@ test.for(SEEDS)('seed %i: a due value is on chain within one interval and three 
   expect(await model.finishRuns()).toEqual([])
 })
 
-test('the sequences have reached every situation', () => {
-  expect(Object.keys(tally).sort()).toEqual(['expired writes', 'kills', 'overdue values', 'reorgs that remove writes'])
-})
+if (SEEDS.length > 0)
+  test('the sequences have reached every situation', () => {
+    expect(Object.keys(tally).sort()).toEqual(['expired writes', 'kills', 'overdue values', 'reorgs that remove writes'])
+  })

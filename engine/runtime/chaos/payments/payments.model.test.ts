@@ -8,9 +8,9 @@ const SEEDS = Array.from(
   { length: Number(process.env.PHAT_TEST_SEED_COUNT ?? shareOf(6)) },
   (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
 )
-/** A share of the full run leaves out the workflows that the regressions play, and the second kind of payday. */
-const OMITTED =
-  IS_FULL_RUN || process.env.PHAT_TEST_SEED_COUNT ? [] : ['owedPayday', ...REGRESSIONS.flatMap(({ jobs }) => jobs.map(([name]) => name))]
+/** A share of the full run plays only these workflows, beside those of the regressions. */
+const SHARED_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval']
+const PLAYS_ALL = IS_FULL_RUN || Boolean(process.env.PHAT_TEST_SEED_COUNT)
 const tally = {}
 
 /** The faults are in the assertion’s message, because the report of a test run shortens the compared values. */
@@ -23,7 +23,7 @@ test.for(REGRESSIONS)('regression %#: $name', expectNoFaults)
 
 test.for(SEEDS)('seed %i: each order is paid once or is an open item, and only payments are announced', (seed) => {
   const sequence = sampleSequence(seed)
-  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => !OMITTED.includes(name)) })
+  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => PLAYS_ALL || SHARED_WORKFLOWS.includes(name)) })
 })
 
 test('the sequences have reached every situation, and have paid most orders', () => {

@@ -4,6 +4,7 @@ import { Fault } from '../../../../bricks/kit'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import { IS_FULL_RUN } from '../../../contracts/model-share.fixture'
 import { graphOf, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
 import { openModelDatabase } from '../../chaos/model/database.fixture'
 import { memberTask } from '../../coordinator/member-task'
@@ -37,16 +38,18 @@ async function openJob({ settings = {}, graph = undefined, operators = OPERATORS
 const failedChecks = async (evidence: unknown) =>
   (await verifyEvidence(JSON.parse(JSON.stringify(evidence)), deps.catalogue)).checks.filter(({ ok }) => ok === false)
 
-test('1,000 rows are paid at once, count towards no limit afterwards, and their evidence verifies', async () => {
+const [ROWS, REPORTS] = IS_FULL_RUN ? [1_000, 63] : [40, 3]
+
+test(`${ROWS} rows are paid at once, count towards no limit afterwards, and their evidence verifies`, async () => {
   const job = await openJob()
-  const rows = range(1_001).map((id) => row(`inv-${id}`, id % 4, '0.5'))
-  const first = await job.run(rows.slice(0, 1_000))
-  expect([first.run.status, first.settlements.length, await job.paid(0, 1, 2, 3)]).toEqual(['settled', 63, [125, 125, 125, 125]])
-  expect(first.run.reason).toContain('Paid 1000 items')
+  const rows = range(ROWS + 1).map((id) => row(`inv-${id}`, id % 4, '0.5'))
+  const first = await job.run(rows.slice(0, ROWS))
+  expect([first.run.status, first.settlements.length, await job.paid(0, 1, 2, 3)]).toEqual(['settled', REPORTS, Array(4).fill(ROWS / 8)])
+  expect(first.run.reason).toContain(`Paid ${ROWS} items`)
 
   const { run, settlements } = await job.run(rows)
-  expect([run.status, settlements.length, await job.paid(1), await job.openItems()]).toEqual(['settled', 1, [125.5], []])
-  expect(await job.result(run.id)).toMatchObject({ outputs: { paid: ['inv-1001'], skipped: { length: 1_000 } } })
+  expect([run.status, settlements.length, await job.paid(1), await job.openItems()]).toEqual(['settled', 1, [ROWS / 8 + 0.5], []])
+  expect(await job.result(run.id)).toMatchObject({ outputs: { paid: [`inv-${ROWS + 1}`], skipped: { length: ROWS } } })
   expect(await failedChecks(await installation.engine.getEvidence(first.run.id))).toEqual([])
   expect(await failedChecks(await installation.engine.getEvidence(run.id))).toEqual([])
 }, 300_000)
@@ -145,10 +148,7 @@ test('a run waits while the module cannot be read, and then keeps its rows as it
   expect([await job.paid(1), await job.openItems()]).toEqual([[10], []])
 })
 
-test.each([
-  ['simulated workers', [], 1_000],
-  ['nodes', OPERATORS, 2_000],
-])(
+test.each([['simulated workers', [], 1_000], ...(IS_FULL_RUN ? [['nodes', OPERATORS, 2_000]] : [])])(
   '171 recipients, one blocked, through a kill and a restore: 170 once each, one open item (%s)',
   async (_, operators, firstId) => {
     const database = await openModelDatabase(
