@@ -43,6 +43,10 @@ export async function deploy(running: Running, graph: object, flags: string[], s
   return JSON.parse(await phatAs(running, signer, ['deploy', 'workflow.json', ...LOW_STAKE, ...flags])).deployment.id
 }
 
+/** Retries an open item, and returns the id of the new run. */
+export const retry = async (running: Running, id: string, item: string, ...flags: string[]): Promise<string> =>
+  JSON.parse(await phatAs(running, owner, ['deployments', 'retry', id, '--item', item, ...flags])).runId
+
 /** Calls `trigger`, and waits until the run that follows has the status `wanted`. */
 export async function run(
   { client }: Running,

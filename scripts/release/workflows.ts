@@ -87,11 +87,11 @@ export const revertingCall = (contract: string) =>
     { targets: { write: [{ chain: LOCAL_CHAIN, contract }] } },
   )
 
-export const signedWebhook = (fields: Record<string, string>): Step => [
+export const signedWebhook = (fields: Record<string, string>, config: Record<string, Json> = {}): Step => [
   'trigger',
   'webhook',
   2,
-  { auth: 'ed25519', publicKey: publicKeyOf(THROWAWAY.sender).slice(2), payload: 'fields', fields },
+  { auth: 'ed25519', publicKey: publicKeyOf(THROWAWAY.sender).slice(2), payload: 'fields', fields, ...config },
 ]
 
 /** Calls `contract` once for each order. */

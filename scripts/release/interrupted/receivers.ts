@@ -8,6 +8,7 @@ export const RECEIVERS = {
   events: `0x${'23'.repeat(20)}`,
   afterWrite: `0x${'24'.repeat(20)}`,
   upkeep: `0x${'25'.repeat(20)}`,
+  unpaid: `0x${'26'.repeat(20)}`,
 } as const
 
 /** `logs` emits the data of each call, so that a test can count the calls. */
@@ -17,5 +18,8 @@ const BYTECODES = {
   logsUnlessOrder2: '0x600435600214601157365f5f37365fa0005b5f5ffd',
 } as const
 
-export const setReceiver = ({ chainRpcUrl }: Running, name: keyof typeof RECEIVERS, behaviour: keyof typeof BYTECODES) =>
-  createTestClient({ mode: 'anvil', transport: http(chainRpcUrl) }).setCode({ address: RECEIVERS[name], bytecode: BYTECODES[behaviour] })
+export const setReceiver = (
+  { chainRpcUrl }: Pick<Running, 'chainRpcUrl'>,
+  name: keyof typeof RECEIVERS,
+  behaviour: keyof typeof BYTECODES,
+) => createTestClient({ mode: 'anvil', transport: http(chainRpcUrl) }).setCode({ address: RECEIVERS[name], bytecode: BYTECODES[behaviour] })

@@ -7,38 +7,37 @@ import { archiveInstallation } from '../archive-installation'
 import type { InstalledRelease } from '../installed-release'
 import { waitFor } from '../owner-actions'
 import type { Files } from '../record-interfaces'
-import { deploy, download, operatorFlags, phatAs, type Running, run, runWith, SMALL_COMMITTEE } from '../running-release'
+import { deploy, download, operatorFlags, type Running, retry, run, runWith, SMALL_COMMITTEE } from '../running-release'
 import { LOCAL_CHAIN, THROWAWAY } from '../throwaway'
 import { withInstallation } from '../with-installation'
-import { orders } from '../workflows'
+import { orders, sumOfMessages } from '../workflows'
 import { addAwaitedWrites } from './add-awaited-writes'
 import { addForm, addUnsentAlert } from './add-form'
+import { addSafePayments } from './add-safe-payments'
 import { addWaivers } from './add-waivers'
 import { OUTSIDE_HOST, type Outside, serveOutside } from './outside.fixture'
 import { RECEIVERS, setReceiver } from './receivers'
+import { addSecondChain, declareUnpaid, reuseLostId, SECOND_CHAIN, SECOND_CHAIN_ID } from './second-chain'
 import { SUBSTRATE_CHAIN } from './substrate-node.fixture'
-import { balanceAtEvent, gatedFeed } from './workflows'
+import { balanceAtEvent, gatedFeed, ordersById } from './workflows'
 
 const VARIABLES = { PHAT_DIR: 'phat', PHAT_PASSPHRASE: THROWAWAY.backupPassphrase }
 const SHORT_VALIDITY = ['--validity', '2']
 
-const retry = async (running: Running, id: string, item: string): Promise<string> =>
-  JSON.parse(await phatAs(running, THROWAWAY.owner, ['deployments', 'retry', id, '--item', item])).runId
-
-/** Records an installation with a recovered call, a parked event, a waiting retry, awaited writes, a release and an unsent alert. */
+/** Records an installation with what “Waiting runs” in e2e/released/README.md lists. */
 export async function recordInterrupted(release: InstalledRelease): Promise<Files> {
   const substrate = { genesisMs: Date.now() - 86_400_000, transferBlocks: [] }
   const outside = await serveOutside(substrate, Date.now)
-  const secondChain = await startAnvil({ chainId: 7_331, blockTimeSeconds: 1 })
+  const secondChain = await startAnvil({ chainId: SECOND_CHAIN_ID, blockTimeSeconds: 1 })
   const allowed = { PHAT_ALLOW_HOSTS: `${OUTSIDE_HOST},127.0.0.1:${secondChain.port}` }
   try {
-    const { waived, recovered } = await withInstallation(release, allowed, async (running) => ({
-      waived: await addWaivers(running, secondChain.url),
-      recovered: await signCallAfterBackup(running),
-    }))
+    const { waived, lost } = await withInstallation(release, allowed, async (running) => {
+      await addSecondChain(running, secondChain.url)
+      return { waived: await addWaivers(running, SECOND_CHAIN), lost: await signCallsAfterBackup(running) }
+    })
     rmSync(path.join(release.workFolder, 'phat'), { recursive: true })
     for (const argument of ['installation.backup', '--confirm']) await release.phat(['restore', argument], VARIABLES)
-    const { files, work } = await withInstallation(release, allowed, (running) => addWaitingWork(running, outside, recovered))
+    const { files, work } = await withInstallation(release, allowed, (running) => addWaitingWork(running, outside, lost))
     return {
       ...files,
       'interrupted.json': { ...work, waived, substrate, stoppedMs: Date.now() },
@@ -50,21 +49,28 @@ export async function recordInterrupted(release: InstalledRelease): Promise<File
   }
 }
 
-/** Only the node knows this call once the backup is restored. */
-async function signCallAfterBackup(running: Running) {
+/** Once the backup is restored, only the node knows the call `recovered`, and only the second chain shows the call `unknown`. */
+async function signCallsAfterBackup(running: Running) {
   await setReceiver(running, 'recovered', 'logs')
   const id = await deploy(running, orders('Orders with a recovered call', RECEIVERS.recovered), [
     ...operatorFlags(running),
     ...SHORT_VALIDITY,
   ])
   await runWith(running, id, { id: '1' })
+  const target = ['--target', `pay=${SECOND_CHAIN}/${RECEIVERS.unpaid}`]
+  const onSecondChain = await deploy(running, ordersById, [...SMALL_COMMITTEE, ...SHORT_VALIDITY, ...target])
+  await runWith(running, onSecondChain, { id: 'kept', order: '1' })
   await running.release.phat(['backup', 'installation.backup'], VARIABLES)
   await setReceiver(running, 'recovered', 'reverts')
-  return runWith(running, id, { id: '2' }, 'failed')
+  return {
+    unknown: await runWith(running, onSecondChain, { id: 'lost', order: '2' }),
+    recovered: await runWith(running, id, { id: '2' }, 'failed'),
+  }
 }
 
-async function addWaitingWork(running: Running, outside: Outside, recovered: { id: string }) {
+async function addWaitingWork(running: Running, outside: Outside, { recovered, unknown }: Record<'recovered' | 'unknown', { id: string }>) {
   const { client } = running
+  await reuseLostId(running, unknown.id)
   await setReceiver(running, 'retry', 'reverts')
   const id = await deploy(running, orders('Orders with a waiting retry', RECEIVERS.retry), [...SMALL_COMMITTEE, ...SHORT_VALIDITY])
   await runWith(running, id, { id: '1' }, 'failed')
@@ -74,6 +80,9 @@ async function addWaitingWork(running: Running, outside: Outside, recovered: { i
   const form = await addForm(running)
   await addUnsentAlert(running, outside, form.id)
   const { retried, parked } = await addParkedEvent(running, outside)
+  const carried = await addCarriedState(running)
+  const { list, payday } = await addSafePayments(running)
+  const unpaid = await declareUnpaid(running, unknown.id)
 
   for (const deployment of [recovered.id, id]) await waitForExpiredCalls(running, deployment, 1)
   await setReceiver(running, 'retry', 'logs')
@@ -81,10 +90,25 @@ async function addWaitingWork(running: Running, outside: Outside, recovered: { i
   const waitingRetry = { id, runId: await retry(running, id, '1/0') }
 
   const { reported, awaited } = await addAwaitedWrites(running)
-  const evidence = { 'evidence.json': reported.runId, 'evidence-release.json': form.runId, 'evidence-event-retry.json': retried.runId }
+  const evidence = {
+    'evidence.json': reported.runId,
+    'evidence-release.json': form.runId,
+    'evidence-event-retry.json': retried.runId,
+    'evidence-carried-state.json': carried.runId,
+    'evidence-pay-list.json': list.runId,
+    'evidence-payday.json': payday.runId,
+    'evidence-unpaid.json': unpaid.runId,
+  }
   const files: Files = {}
   for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
   return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, evidence } }
+}
+
+/** Moves a sum from simulated workers to the node, which continues it. */
+async function addCarriedState(running: Running) {
+  const sum = sumOfMessages('Sum with carried state')
+  await runWith(running, await deploy(running, sum, SMALL_COMMITTEE), { price: '100' })
+  return runWith(running, await deploy(running, sum, operatorFlags(running)), { price: '20' })
 }
 
 /** Parks two events whose state is pruned, and retries the first. */

@@ -1,4 +1,4 @@
-// The workflows of the interrupted installation. They name brick versions of 0.4.0 or earlier.
+// The workflows of the interrupted installation. They name brick versions of 0.5.0 or earlier.
 import type { Json } from '../../../engine/sdk'
 import { LOCAL_CHAIN } from '../throwaway'
 import { FEED, graphOf, type Step, signedWebhook } from '../workflows'
@@ -67,4 +67,38 @@ export const balanceAtEvent = (entries: Record<'event' | 'balance', Json>, contr
     ],
     ['trigger.run > read.run', 'trigger.time > read.at', 'read.value > agree.value', 'agree.value > pay.id'],
     payTo(contract),
+  )
+
+/** A message’s `id` names its run, whichever order it has. */
+export const ordersById = graphOf(
+  'Orders with a call declared unpaid',
+  [signedWebhook({ order: 'decimal' }, { idAt: 'body.id', repeats: 'id' }), PAY],
+  ['trigger.order > pay.id'],
+)
+
+type Safe = Record<'address' | 'token', string>
+const TRANSFER = { action: 'transfer', decimals: 6, to: `0x${'31'.repeat(20)}`, amount: '10', allowance: '100' }
+const payFrom = ({ address, token }: Safe, config: Record<string, Json>): Step => [
+  'pay',
+  'safe-calls',
+  2,
+  { safe: address, calls: [{ ...TRANSFER, contract: token }], ...config },
+]
+
+export const payList = (safe: Safe) =>
+  graphOf(
+    'Pay list',
+    [signedWebhook({ rows: 'json' }), payFrom(safe, { job: 'Invoices', forEach: true, idField: 'id' })],
+    ['trigger.rows > pay.items'],
+  )
+
+/** Owes a payment in the first two seconds of the minute `at`, and then none for a year. */
+export const twoPaydays = (safe: Safe, at: Date) =>
+  graphOf(
+    'Missed paydays',
+    [
+      ['trigger', 'cron', 1, { expression: `0,1 ${at.getUTCMinutes()} ${at.getUTCHours()} ${at.getUTCDate()} ${at.getUTCMonth() + 1} *` }],
+      payFrom(safe, { job: 'Rent', owedEachTime: true }),
+    ],
+    ['trigger.run > pay.run'],
   )
