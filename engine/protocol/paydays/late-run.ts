@@ -4,7 +4,7 @@
 import { canonicalJson, type Value } from '../../../bricks/kit'
 import { firstAttemptKey, previousAttemptKey, TRIGGER_SLOT } from '../chain-watch/event-retry'
 import type { OwnerAct, RetryAct } from '../deploy/act'
-import { runIdOf } from '../observe/witness'
+import { type Hex, hashOf, runIdOf } from '../observe/witness'
 import type { Trigger } from '../schedule/due'
 
 /** The act that pays a missed payday. */
@@ -19,6 +19,9 @@ export const PAYDAY_ITEM_PREFIX = 'payday/'
 /** Returns the payday that an open item’s key names, if any. */
 export const paydayOfItem = (key: string | null): number | undefined =>
   key?.startsWith(PAYDAY_ITEM_PREFIX) ? Number(key.slice(PAYDAY_ITEM_PREFIX.length)) : undefined
+
+/** What a worker’s journal binds a run to once a late run has replaced it. */
+export const replacedRunBindingOf = (run: Hex): Hex => hashOf('phat.replaced-run/1', run)
 
 /** Explains why a run is not the late run that an act asks for, or returns undefined. An upgrade may have changed the schedule since. */
 export function explainInvalidLateRun(

@@ -65,6 +65,9 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   return standing
 }
 
+/** Other rows give other reports for the same slots, so a worker’s journal binds it to the rows too. */
+export const dueRowsBindingOf = (setHash: Hex, dueRows: Agreement['dueRows']) => hashOf('phat.due-rows/1', [setHash, dueRows])
+
 /** One set has different outcomes with and without a release, so a worker’s journal binds it to both. */
 export const journalBindingOf = (setHash: Agreement['setHash'], releases: MemberTask['prepared']['releases']) =>
   releases?.length ? hashOf('phat.released-set/1', [setHash, releases.map(({ act }) => act)]) : setHash
@@ -80,8 +83,7 @@ export async function signOnce(
   deps: MemberDeps,
 ): Promise<Attestation[]> {
   const { setHash, dueRows } = agreement
-  // Other rows give other reports for the same slots.
-  const binding = journalBindingOf(dueRows ? hashOf('phat.due-rows/1', [setHash, dueRows]) : setHash, releases)
+  const binding = journalBindingOf(dueRows ? dueRowsBindingOf(setHash, dueRows) : setHash, releases)
   const { bound, standing } = await deps.journal.sign(run.id, worker.address, binding, signed, deps.clock.nowMs())
   crashAfter('worker.signed')
   if (bound === binding) return standing

@@ -5,10 +5,10 @@ import { Fault } from '../../../bricks/kit'
 import type { PaydayCheck, Paydays } from '../../adapters/prisma/store'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { stopReasonOf } from '../../protocol/attest/tail-result'
-import { hashOf, runIdOf } from '../../protocol/observe/witness'
+import { runIdOf } from '../../protocol/observe/witness'
 import { hasTimeCondition, owedWritesOf } from '../../protocol/paydays/owed-writes'
 import { triggerOf } from '../../protocol/schedule/due'
-import { jobKeyOf } from '../../protocol/settle/safe-batch/item-keys'
+import { paydayWorkOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { mapConcurrent } from '../async/map-concurrent'
 import type { RuntimeDeps } from '../deps'
@@ -77,9 +77,8 @@ async function judgePayday(
 ): Promise<PaydayCheck> {
   const { payments, paydayMs } = payday
   const run = runIdOf(payday.deployment.id, payday.triggerKey)
-  const ids = payments.map(({ account, keys }) => keys && [jobKeyOf(account), keys])
   // With a condition on the time, a late run for one of the times that share an id may not pay it.
-  let work = ids.includes(undefined) || hasTimeCondition(payday.bundle.content, deps.catalogue) ? null : hashOf('phat.payday/1', ids)
+  let work = hasTimeCondition(payday.bundle.content, deps.catalogue) ? null : paydayWorkOf(payments)
   if (payday.run?.endedMs === null) return { run, work, checkMs: 0 }
 
   const nowMs = deps.clock.nowMs()

@@ -9,12 +9,12 @@ import type { DeploymentTerms, OwnerAct } from '../../../engine/protocol/deploy/
 import { pinOf } from '../../../engine/protocol/deploy/approvers/key-changes'
 import { termsHash } from '../../../engine/protocol/deploy/terms'
 import { reportDataOf } from '../../../engine/protocol/enclave/claim'
-import { hashOf } from '../../../engine/protocol/observe/witness'
+import { replacedRunBindingOf } from '../../../engine/protocol/paydays/late-run'
 import { bindingOf } from '../../../engine/protocol/sealing/ciphertexts'
 import { signSealingKey } from '../../../engine/protocol/sealing/sealing-key'
-import { jobKeyOf } from '../../../engine/protocol/settle/safe-batch/item-keys'
+import { paydayWorkOf } from '../../../engine/protocol/settle/safe-batch/item-keys'
 import { channelCopyOwnerOf, unapprovedAlert } from '../../../engine/runtime/alerts/unapproved-actions'
-import { journalBindingOf } from '../../../engine/runtime/member/attest'
+import { dueRowsBindingOf, journalBindingOf } from '../../../engine/runtime/member/attest'
 
 const bytes = (byte: string, length = 32): Hex => `0x${byte.repeat(length)}`
 const terms: DeploymentTerms = {
@@ -38,14 +38,14 @@ export const computeDigests = (): Record<string, string> => ({
   'phat.accept/1': acceptanceDigest(bytes('06'), terms, 7),
   'phat.call/1': writeCallPayload({ pallet: 'System', name: 'remark', onBehalfOf: bytes('08'), meaning: bytes('09'), args: '0x00' }),
   'phat.channel-copy/1': channelCopyOwnerOf(unapprovedAlert(bytes('10'), 'channel', '0:0', 'changed the alert channel', 0)),
-  'phat.due-rows/1': hashOf('phat.due-rows/1', [bytes('11'), { pay: [0, 2] }]),
+  'phat.due-rows/1': dueRowsBindingOf(bytes('11'), { pay: [0, 2] }),
   'phat.effects/1': effectsHash(bytes('0a'), bytes('0b')),
   'phat.enclave/1': reportDataOf(bytes('0c', 20), bytes('04', 65)),
   'phat.node/1': requestDigest('poll', 13, '{}'),
-  'phat.payday/1': hashOf('phat.payday/1', [[jobKeyOf({ chain: 'eip155:1', safe: bytes('15', 20), job: bytes('16') }), [bytes('17')]]]),
+  'phat.payday/1': paydayWorkOf([{ account: { chain: 'eip155:1', safe: bytes('15', 20), job: bytes('16') }, keys: [bytes('17')] }]) ?? '',
   'phat.pin/1': pinOf({ act, signature: bytes('0e', 64) }),
   'phat.released-set/1': journalBindingOf(bytes('11'), [{ act: releaseAct, signature: bytes('0e', 64) }]),
-  'phat.replaced-run/1': hashOf('phat.replaced-run/1', bytes('18')),
+  'phat.replaced-run/1': replacedRunBindingOf(bytes('18')),
   'phat.seal-approvers/1': Object.values(bindingOf(terms, []) ?? {}).join(),
   'phat.sealing-key/1': signSealingKey(signerOf(bytes('0f')), bytes('04', 65)).signature,
   'phat.terms/1': termsHash(terms),

@@ -3,6 +3,7 @@
 
 import { concatHex, type Hex, isHash, keccak256 } from 'viem'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
+import { hashOf } from '../../observe/witness'
 import { hashCalls, isKeyed } from './batch'
 
 /** The start of all these keys. */
@@ -11,6 +12,12 @@ export const SAFE_ITEM_PREFIX = 'safe/'
 /** Names a job’s write. All jobs share a receiver, and a job outlives its brick. */
 export const jobKeyOf = ({ chain, safe, job }: { chain: string; safe: Hex; job: Hex }): string =>
   `${SAFE_ITEM_PREFIX}${chain}/${safe}/${job}`
+
+/** Names a payday’s work by the job and the ids of each payment. Paydays with the same work share an open item. */
+export function paydayWorkOf(payments: readonly { account: Parameters<typeof jobKeyOf>[0]; keys: Hex[] | undefined }[]): Hex | null {
+  const ids = payments.map(({ account, keys }) => keys && [jobKeyOf(account), keys])
+  return ids.includes(undefined) ? null : hashOf('phat.payday/1', ids)
+}
 
 /** A batch at the end of its run. */
 interface EndedBatch {

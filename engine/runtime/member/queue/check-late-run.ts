@@ -1,7 +1,8 @@
 import type { MemberTask } from '../../../interfaces'
 import { OUTCOME_SLOT, type Outcome } from '../../../protocol/attest/attestation'
 import { attemptKeys } from '../../../protocol/chain-watch/event-retry'
-import { hashOf, runIdOf } from '../../../protocol/observe/witness'
+import { runIdOf } from '../../../protocol/observe/witness'
+import { replacedRunBindingOf } from '../../../protocol/paydays/late-run'
 import { owedWritesOf } from '../../../protocol/paydays/owed-writes'
 import { deliveryOf } from '../../runs/delivered'
 import { targetReaderOf } from '../../runs/target-reader'
@@ -29,7 +30,7 @@ export async function checkLateRun(
     .filter(({ isFeed }) => !isFeed)
   if (calls.length === 0) return
   for (const earlier of attemptKeys(run.triggerKey, -1).map((key) => runIdOf(deployment.id, key))) {
-    const { standing } = await deps.journal.sign(earlier, worker.address, hashOf('phat.replaced-run/1', earlier), [], deps.clock.nowMs())
+    const { standing } = await deps.journal.sign(earlier, worker.address, replacedRunBindingOf(earlier), [], deps.clock.nowMs())
     if (standing.some(({ slot }) => slot !== OUTCOME_SLOT))
       throw refuse(`This worker has signed the same payday in run ${earlier}.`, REMEDY)
     for (const call of calls) {
