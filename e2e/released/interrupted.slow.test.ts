@@ -21,7 +21,7 @@ interface Interrupted extends Record<'recovered' | 'parked' | 'waitingRetry' | '
 const DOWNTIME_MS = 15 * 60_000
 const { owner, approvers } = THROWAWAY
 
-describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', ({ folder }) => {
+describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', ({ name, folder }) => {
   const recorded = readReleased<Interrupted>(folder, 'interrupted.json')
   const { recovered, parked, waitingRetry, awaited, form } = recorded
   const cleanUp: (() => unknown)[] = []
@@ -60,8 +60,9 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
     })
     expect([(await runOf(form.runId)).kind, (await runOf(recovered.runId)).kind]).toEqual(['form', 'lost_work'])
     const filled = await database.query(`select distinct kind is not null as "hasKind", ended_ms is null or wake_ms is not null
-      or id in (select run_id from open_item where closed_ms is null) as "isLive" from run order by 1`)
-    expect(filled.rows).toEqual([false, true].map((isLive) => ({ isLive, hasKind: isLive })))
+      or id in (select run_id from open_item where closed_ms is null) as "isLive" from run order by 2`)
+    // 0.4.0 stored no kinds, and the migration fills in only those of live runs.
+    expect(filled.rows).toEqual([false, true].map((isLive) => ({ isLive, hasKind: isLive || !name.startsWith('528ff69b') })))
     const effects = await database.query(`select run_id from effect where status = 'pending'`)
     expect(effects.rows.map((row) => row.run_id).sort()).toEqual(Object.values(awaited).sort())
     for (const [file, run] of Object.entries(recorded.evidence))
