@@ -13,15 +13,19 @@ import { targetReaderOf } from '../runs/target-reader'
  * `checkRecoveredCalls` compares the one that the nodes have signed.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
-  const { isOpen, ...why } = judgeHandledRun(deps.catalogue, loaded.bundle.content, await isWrittenSince(deps, loaded, observedMs))
+  const { isOpen, ...why } = await judgeHandledRun(deps.catalogue, loaded.bundle.content, () => isWrittenSince(deps, loaded, observedMs))
   await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(!isOpen && { openItems: [] }) })
 }
 
 /** Explains why a handled run is skipped, and decides whether it is an open item. */
-export function judgeHandledRun(catalogue: RuntimeDeps['catalogue'], content: PreparedRun['bundle']['content'], areWritesOnChain: boolean) {
+export async function judgeHandledRun(
+  catalogue: RuntimeDeps['catalogue'],
+  content: PreparedRun['bundle']['content'],
+  areWritesOnChain: () => Promise<boolean>,
+) {
   // A pay list has an unknown number of reports and held rows, so its first report does not show that it is complete.
   const hasList = content.plan.steps.some(({ brick, version, config }) => findBrick(catalogue, brick, version)?.data?.payList?.(config))
-  const isWritten = !hasList && areWritesOnChain
+  const isWritten = !hasList && (await areWritesOnChain())
   const handled = 'The nodes have already handled this message, before a restore, a recovery or an outage.'
   // The steps after a write wait for finality, so the former installation may have stopped before them.
   const hasStepsAfter = awaitedWrites(content, content.settlements).length > 0
