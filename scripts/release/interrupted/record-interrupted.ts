@@ -101,7 +101,7 @@ async function addWaitingWork(running: Running, outside: Outside, { recovered, u
   }
   const files: Files = {}
   for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
-  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, evidence } }
+  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, carried, list, payday, unpaid, evidence } }
 }
 
 /** Moves a sum from simulated workers to the node, which continues it. */

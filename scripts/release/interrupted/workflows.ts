@@ -92,7 +92,7 @@ export const payList = (safe: Safe) =>
     ['trigger.rows > pay.items'],
   )
 
-/** Owes a payment in the first two seconds of the minute `at`, and then none for a year. */
+/** Owes a payment in each of the first two seconds of the minute `at`, and then none for a year. */
 export const twoPaydays = (safe: Safe, at: Date) =>
   graphOf(
     'Missed paydays',
