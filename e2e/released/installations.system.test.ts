@@ -31,7 +31,7 @@ const cases = recordings.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
-// The oldest release has had the most migrations, and the newest has the most features. packed-evidence.slow.test.ts migrates all of them.
+// The oldest release has had the most migrations, and the newest has the most features. packed-evidence.slow.test.ts migrates every archive.
 const selected = cases.filter(({ name }, at) => IS_FULL_RUN || at === 0 || name === releases.at(-1)?.commit)
 
 describe.each(selected)('release $name, started from its $source', ({ name: release, folder, source }) => {

@@ -4,7 +4,7 @@ import { test } from '../csp-test.fixture'
 import { type Expected, startReleased } from '../released/installation.fixture'
 import { readReleased, releases } from '../released/releases.fixture'
 
-// e2e/released/installations.system.test.ts checks every release through the API. The pages get the data that has had the most migrations.
+// e2e/released/installations.system.test.ts checks the releases through the API. The pages get the data that has had the most migrations.
 test('the pages list the deployments of the first release, and verify one of its runs', async ({ page }) => {
   const folder = releases.find(({ commit }) => commit === 'bcccaf7')?.folder ?? ''
   // The recorded runs grow older every day, and the installation’s own retention rule would prune their evidence.

@@ -10,7 +10,7 @@ import { instanceIn } from './source'
 
 const MAX_LISTED = 20
 const UNSENT_REPORTS =
-  'Anyone can deliver a report that the original signed until it expires, after 10 minutes by default. If simulated workers make payments without an id, let this copy run only once the original has been stopped for that long.'
+  'Reports that the original signed stay valid for 10 minutes by default, so a payment without an id could be made twice. If you have such payments, wait that long after stopping the original before this copy runs.'
 
 type Replaced = { rows: ReplacedRows; changedMs: number }
 

@@ -13,7 +13,7 @@ export const SAFE_ITEM_PREFIX = 'safe/'
 export const jobKeyOf = ({ chain, safe, job }: { chain: string; safe: Hex; job: Hex }): string =>
   `${SAFE_ITEM_PREFIX}${chain}/${safe}/${job}`
 
-/** Names a payday’s work by the job and the ids of each payment. Paydays with the same work share an open item. */
+/** Names a payday’s work by the job and the ids of each payment, or returns null if one has no `keys`. Equal work shares an open item. */
 export function paydayWorkOf(payments: readonly { account: Parameters<typeof jobKeyOf>[0]; keys: Hex[] | undefined }[]): Hex | null {
   const ids = payments.map(({ account, keys }) => keys && [jobKeyOf(account), keys])
   return ids.includes(undefined) ? null : hashOf('phat.payday/1', ids)

@@ -9,7 +9,7 @@ const SEEDS = Array.from(
   (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
 )
 /** A share of the full run plays only these workflows, beside those of the regressions. */
-const SHARED_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval']
+const SHORT_RUN_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval']
 const PLAYS_ALL = IS_FULL_RUN || Boolean(process.env.PHAT_TEST_SEED_COUNT)
 const tally = {}
 
@@ -23,7 +23,7 @@ test.for(REGRESSIONS)('regression %#: $name', expectNoFaults)
 
 test.for(SEEDS)('seed %i: each order is paid once or is an open item, and only payments are announced', (seed) => {
   const sequence = sampleSequence(seed)
-  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => PLAYS_ALL || SHARED_WORKFLOWS.includes(name)) })
+  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => PLAYS_ALL || SHORT_RUN_WORKFLOWS.includes(name)) })
 })
 
 test('the sequences have reached every situation, and have paid most orders', () => {
