@@ -6,7 +6,9 @@ import { formatTime } from '../../../protocol/deploy/format-time'
 import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { itemKeysOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { formatCalldata } from '../../fence/describe-call'
+import type { RuntimeDeps } from '../../deps'
+import { describeCall, formatCalldata } from '../../fence/describe-call'
+import { loadVersion } from '../../runs/load'
 import { skippedRun } from '../../runs/new-run'
 import { UNPAID_REMEDY } from '../../runs/open-items'
 
@@ -20,10 +22,11 @@ const RETRY_REMEDY =
 const STATELESS_WARNING = 'This workflow keeps no state, so a later run or a repeated message may have done it.'
 
 /** Builds the open item of a recovered call, and the run that holds it. The run keeps its id, so a copy of its message starts no other. */
-export function describeRecoveredCall(
+export async function describeRecoveredCall(
+  deps: RuntimeDeps,
   recovered: RecoveredCall,
   { version, atMs, problem, failure }: { version: number; atMs: number; problem: string | undefined; failure?: FailedDelivery | undefined },
-): { run: NewRun; item: NewOpenItem } {
+): Promise<{ run: NewRun; item: NewOpenItem }> {
   const { chain, payload, report, run, kind } = recovered.call
   const { deployment, slot, receiver, validUntil } = report
   const obstacle = explainNoRetry(recovered)
@@ -33,11 +36,14 @@ export function describeRecoveredCall(
   const batch = batchOf({ receiver, payload })
   // The call is no longer checked once it has expired, so the run that later pays its ids must close the item.
   const key = batch && itemKeysOf({ chain, batch, open: undefined, isUnique: true, isRepeated: false }, [])?.key
+  const summary = batch
+    ? `“${describeCall((await loadVersion(deps, deployment, version)).bundle.content, deps.catalogue, { receiver, payload })}”`
+    : formatCalldata(payload)
   return {
     run: skippedRun({ ...run, deployment, version, atMs }, RUN_END),
     item: {
       ...{ kind: 'call', slot, chain, receiver, validUntilMs: Number(validUntil), canRetry: !obstacle, ...(key && { key }) },
-      reason: `The call ${formatCalldata(payload)}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
+      reason: `The call ${summary}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
       remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : remedy,
     },
   }

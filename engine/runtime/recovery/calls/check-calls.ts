@@ -53,7 +53,7 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
 
   const { isDelivered, isFinal, problem, failure } = await readDelivery(deps, recovered.call, q)
   if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
-  const { run, item } = describeRecoveredCall(recovered, { version: deployment.version, atMs: clock.nowMs(), problem, failure })
+  const { run, item } = await describeRecoveredCall(deps, recovered, { version: deployment.version, atMs: clock.nowMs(), problem, failure })
   await store.openRecoveredItem(run, item)
   if (
     failure &&
