@@ -28,7 +28,8 @@ export const chainKeys = {
 }
 
 /** Controls an anvil chain: mines blocks, moves its time, takes snapshots. */
-export const minerOf = (url: string) => createTestClient({ mode: 'anvil', transport: http(url, { retryCount: 0 }), cacheTime: 0 })
+export const minerOf = (url: string) =>
+  createTestClient({ mode: 'anvil', transport: http(url, { retryCount: 0, timeout: 120_000 }), cacheTime: 0 })
 
 let saved: Promise<{ state: string; contracts: DeployedContracts }> | undefined
 
