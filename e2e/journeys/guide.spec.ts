@@ -127,6 +127,11 @@ test('a dollar feed from a token’s address takes six bricks and at most 15 act
   const { guide, dialog, act, count, click, fill } = await openCounting(page)
   await expect(guide.getByRole('button', { name: /^A URL or a token’s address/ })).toBeVisible()
   await expectCalmScreen(page)
+  // The brick with the most settings is tried and undone, which does not count.
+  await guide.getByRole('button', { name: /^A price/ }).click()
+  await expect(page.getByRole('button', { name: 'More settings' })).toBeVisible()
+  await expectCalmScreen(page)
+  await page.getByRole('button', { name: /^Undo/ }).click()
   await click(guide, /^A URL or a token’s address/)
   await fill(/^URL/, DEMO_CONTRACTS.token)
   // Other journeys may have added chains, and the only chain is chosen by itself.

@@ -9,11 +9,12 @@ import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
 import { type Json, setConfig } from '../edit/config'
 import { syncNameWithPair } from '../edit/sync-name-with-pair'
+import { showsGuideCard } from '../empty/collapse-palette'
 import { commitSetting } from '../parameters/commit-setting'
 import { Promotable } from '../parameters/promotable'
 import { proposeParameter } from '../parameters/propose-parameter'
 import { keepQuotesWired } from '../source/list/keep-quotes-wired'
-import { useEditorStore } from '../state/context'
+import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { dropLostInputs } from './drop-lost-inputs'
@@ -21,7 +22,7 @@ import { ExampleCallView } from './example-call'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
-import { defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
+import { asksOnlyFirst, defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
 import { WidgetField } from './widgets'
 import { ConfirmOffer, READER_BRICKS } from './widgets/source'
 import { nameOf, type WidgetProps } from './widgets/widget'
@@ -43,10 +44,13 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   // A source’s confirmation replaces the other settings, so it comes first.
   const fields = shown.toSorted((a, b) => Number(b.name === 'confirmed') - Number(a.name === 'confirmed'))
   const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'
-  const basic = fields.filter(({ schema }) => !schema.advanced)
-  const advanced = fields.filter(({ schema }) => schema.advanced)
+  // The guide selects the brick that it has just added, while it already asks the next question.
+  const isGuided =
+    useEditor((state) => showsGuideCard(state) && state.history.present.nodes.at(-1)?.id === node.id) && asksOnlyFirst(fields)
+  const basic = fields.filter(({ schema }, index) => (isGuided ? index === 0 : !schema.advanced))
+  const advanced = fields.filter((field) => !basic.includes(field))
   const isAdvancedInUse = advanced.some(
-    ({ name }) => diagnostics.some(({ path }) => isWithin(path, name)) || node.config[name] !== undefined,
+    ({ name }) => diagnostics.some(({ path }) => isWithin(path, name)) || (!isGuided && node.config[name] !== undefined),
   )
   const [opened, setOpened] = useState<boolean | undefined>(undefined)
   const { readOnly } = store.getState()

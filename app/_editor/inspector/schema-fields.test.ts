@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '@/bricks'
-import { formFields, isFieldRelevant, isWide } from './schema-fields'
+import { asksOnlyFirst, formFields, isFieldRelevant, isWide } from './schema-fields'
 
 describe('a form made from a brick’s schema', () => {
   it('has a titled field for every setting of every brick', () => {
@@ -9,6 +9,12 @@ describe('a form made from a brick’s schema', () => {
       expect(fields.map(({ name }) => name)).toEqual(Object.keys(brick.config.shape))
       for (const { name, schema } of fields) expect(`${brick.id}.${name}: ${schema.title}`).not.toContain('undefined')
     }
+  })
+
+  it('lets the guide fold settings only where the first one is all that needs an answer', () => {
+    const folded = bricks.filter((brick) => asksOnlyFirst(formFields(brick))).map(({ id }) => id)
+    expect(folded).toContain('price-oracle')
+    for (const id of ['chain-event', 'contract-write', 'notify', 'deviation']) expect(folded).not.toContain(id)
   })
 
   it('takes choices, units and defaults from the schema', () => {

@@ -94,6 +94,11 @@ export const defaultOf = ({ schema }: FormField): Json | undefined => z.json().s
 export const isFieldRelevant = (brick: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean =>
   settingApplies(brick, { ...defaultsOf(brick), ...config }, name)
 
+/** Whether only the first field needs an answer, because all others have real defaults. The guide then folds the others. */
+export const asksOnlyFirst = ([first, ...others]: readonly FormField[]): boolean =>
+  first?.schema.exampleDefault !== undefined &&
+  others.every(({ schema }) => schema.advanced || (schema.default !== undefined && schema.exampleDefault === undefined))
+
 /** The fields of an object schema. */
 export function fieldsOf(schema: FieldSchema): FormField[] {
   return Object.entries(schema.properties ?? {}).map(([name, field]) => ({ name, schema: field, widget: field.widget ?? widgetFor(field) }))
