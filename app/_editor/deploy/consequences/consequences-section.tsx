@@ -9,9 +9,11 @@ import { type Consequence, consequenceKey } from '@/engine/analysis/consequences
 import { type Graph, HARM_TITLES, HARMS, isSevere } from '@/engine/core'
 import { SafeFileFix } from '../safe/lazy'
 import { CarryStateButton } from '../sections/carry-state-button'
+import { Folded } from '../sections/folded'
 import type { PolicyProps } from '../sections/policy-sections'
 import { substrateTexts } from '../substrate/substrate-texts'
 import { deployTexts } from '../texts'
+import { groupRepeats } from './group-repeats'
 import { confirmationOf } from './list-consequences'
 import { consequenceTexts as texts } from './texts'
 
@@ -76,13 +78,20 @@ export function ConsequencesSection({
         )
         const list = (
           <ul key="list" aria-label={HARM_TITLES[harm]} className="divide-y divide-line">
-            {items.map((consequence) => (
-              <li key={consequenceKey(consequence)} className="py-2 first:pt-1">
+            {groupRepeats(items).map(({ first, repeats }) => (
+              <li key={consequenceKey(first)} className="py-2 first:pt-1">
                 <Item
                   {...editing}
-                  consequence={consequence}
-                  mayFold={consequences.length > MAX_UNFOLDED || (isFirstTrial && !isSevere(harm) && !consequence.fix)}
+                  consequence={first}
+                  mayFold={consequences.length > MAX_UNFOLDED || (isFirstTrial && !isSevere(harm) && !first.fix)}
                 />
+                {repeats.length > 0 && (
+                  <Folded summary={texts.repeats(repeats.length)}>
+                    {repeats.map((repeat) => (
+                      <Item key={consequenceKey(repeat)} {...editing} consequence={repeat} mayFold={false} />
+                    ))}
+                  </Folded>
+                )}
               </li>
             ))}
           </ul>

@@ -6,6 +6,7 @@ export const consequenceTexts = {
   title: 'Before you sign',
   signedTitle: 'Warnings',
   notBlocking: 'You can sign anyway',
+  repeats: (count: number) => `${count} more of this kind`,
   stillChecking: (isStressing: boolean, isRehearsing: boolean) =>
     isStressing && isRehearsing
       ? 'The stress test and the rehearsal are still running, and may add warnings.'
