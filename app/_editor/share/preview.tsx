@@ -53,7 +53,7 @@ export function Preview({ store, text, children }: { store: EditorStore; text: s
         <BrickLayoutsProvider>
           <div className="flex h-dvh flex-col overflow-hidden">
             <TopBarFrame markOnly={isNarrow}>
-              <h1 className="min-w-0 truncate font-strong text-sm">{graph.name}</h1>
+              {!isNarrow && <h1 className="min-w-0 truncate font-strong text-sm">{graph.name}</h1>}
               <span className="truncate text-ink-3 text-xs max-md:hidden">{text}</span>
               <TopBarEnd>
                 <RequireRole least="editor">
@@ -64,6 +64,7 @@ export function Preview({ store, text, children }: { store: EditorStore; text: s
               </TopBarEnd>
             </TopBarFrame>
             <main id={MAIN_ID} tabIndex={-1} className="relative flex min-h-0 flex-1 flex-col outline-none">
+              {isNarrow && <h1 className="shrink-0 truncate border-line border-b bg-panel px-4 py-2 font-strong text-sm">{graph.name}</h1>}
               {children}
               <div className="relative min-h-0 flex-1">
                 {isNarrow && prefersList ? (

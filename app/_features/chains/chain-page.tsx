@@ -75,7 +75,7 @@ export function ChainPage() {
   const substrate = substrateChains.find(({ id }) => id === choice.id)
   if (evm)
     return (
-      <ChainBody key={evm.id} chain={evm} localCard={startCard}>
+      <ChainBody key={evm.id} chain={evm} showsBudgets={!evm.local || chosen === evm.id} localCard={startCard}>
         {header}
       </ChainBody>
     )
@@ -92,8 +92,17 @@ export function ChainPage() {
 const problemLabel = ({ state, stall, blockedBy }: ChainInfo): string | undefined =>
   state === 'down' ? texts.down : stall ? texts.stalled : blockedBy && texts.blocked
 
-/** The page of an EVM chain. `children` is the header that the pages of all chains share. */
-function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children: ReactNode; localCard: ReactNode }) {
+interface ChainBodyProps {
+  chain: ChainInfo
+  /** The local chain’s budgets are folded, unless a link names that chain, as the one from a spent budget does. */
+  showsBudgets: boolean
+  /** The header that the pages of all chains share. */
+  children: ReactNode
+  localCard: ReactNode
+}
+
+/** The page of an EVM chain. */
+function ChainBody({ chain, showsBudgets, children, localCard }: ChainBodyProps) {
   const content = useQuery(routes.getChainContent, { params: { chain: chain.id } }, { refreshMs: CONTENT_MS })
   const [hash, setHash] = useState<string>()
   const settings = useQuery(routes.listChainSettings, {}, { refreshMs: REFRESH_MS })
@@ -133,11 +142,11 @@ function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children:
           remedy={chain.blockedBy.remedy}
         />
       )}
-      {!chain.local && <BudgetsCard chain={chain} />}
+      {showsBudgets && <BudgetsCard chain={chain} />}
       <TransactionsCard chain={chain} onTransaction={setHash} />
-      <Fold title={chain.local ? texts.blocksAndBudgets : texts.blocks.title}>
+      <Fold title={showsBudgets ? texts.blocks.title : texts.blocksAndBudgets}>
         <BlocksCard chain={chain} onTransaction={setHash} />
-        {chain.local && <BudgetsCard chain={chain} />}
+        {!showsBudgets && <BudgetsCard chain={chain} />}
       </Fold>
       {chain.samples.length > 0 && <SamplesCard chain={chain} isFoldable />}
       {localCard}

@@ -5,6 +5,7 @@ import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { Card } from '@/app/_ui/layout/card'
 import { EmptyState } from '@/app/_ui/layout/empty-state'
 import { ErrorState } from '@/app/_ui/layout/error-state'
+import { Fold } from '@/app/_ui/layout/fold'
 import { StaleBanner } from '@/app/_ui/layout/stale-banner'
 
 const retry = () => {}
@@ -21,6 +22,9 @@ export function GalleryStates() {
         code="chain_unreachable"
         onRetry={retry}
       />
+      <Fold title="Blocks and gas budgets">
+        <SkeletonRows />
+      </Fold>
       <div className="grid items-start gap-4 lg:grid-cols-2">
         <Card title="Runs" flush>
           <SkeletonRows />
