@@ -23,3 +23,28 @@ test.each(['state_discarded', 'safe_paid_by_other_job', 'state_restarted'] as co
     expect(remedyFor(code, [])).toMatch(/anyway, add --discard-state\.$/)
   },
 )
+
+const [abandon, discard, strict] = [{ mayAbandonFeeds: true }, { mayDiscardState: true }, { isStrict: true }]
+
+test.each([
+  ['feed_left', 'consumers', discard, 'feed_left'],
+  ['feed_writer_changed', 'consumers', {}, 'feed_writer_changed'],
+  ['feed_left', 'consumers', { ...abandon, ...strict }, 'signed'],
+  ['router_moved', 'consumers', {}, 'signed'],
+  ['router_moved', 'consumers', { ...abandon, ...discard, ...strict }, 'harm_refused'],
+  ['deduplication_changed', 'state', abandon, 'deduplication_changed'],
+  ['safe_paid_by_other_job', 'state', abandon, 'safe_paid_by_other_job'],
+  ['safe_paid_by_other_job', 'state', { ...discard, ...strict }, 'signed'],
+  ['state_restarted', 'state', { ...abandon, ...strict }, 'harm_refused'],
+  ['state_reset', 'state', strict, 'signed'],
+  ['changeover_final', 'state', strict, 'harm_refused'],
+  ['changeover_final', 'state', { ...strict, stateFrom: 0 }, 'signed'],
+  ['demo_data', 'data', strict, 'signed'],
+])('%s, which harms %s, with %j: %s', async (code, harm, { stateFrom, ...policy }, verdict) => {
+  const sign = async () => refuseHarm({ warnings: [{ code, harm }], terms: { stateFrom } }, policy)
+  expect(
+    await sign()
+      .then(() => 'signed')
+      .catch((fault) => fault.code),
+  ).toBe(verdict)
+})

@@ -89,3 +89,18 @@ it.each(['1e3', '.5'])('asks again for an allowance that is written as %s', (all
   const { amounts } = stepOf(payListGraph('https://example.com', { ...payListSettings(), calls }, 2))
   expect(amounts).toMatchObject([{ key: 'allowance', old: allowance }])
 })
+
+const tokenCall = payListSettings().calls[0]
+const coinCall = { action: 'pay', allowance: '2' }
+
+it.each([
+  ['the same token', tokenCall, 'eip155:31337', TOKEN, '1000'],
+  ['another token', tokenCall, 'eip155:31337', token, ''],
+  ['the same address on another chain', tokenCall, chain.id, TOKEN, ''],
+  ['the same chain’s coin', coinCall, 'eip155:31337', '', '2'],
+  ['another chain’s coin', coinCall, chain.id, '', ''],
+])('proposes the old allowance only for the same asset: %s', (_, call, id, entered, proposed) => {
+  const step = stepOf(graphOf({ pay: ['safe-calls@2', { ...payListSettings(), calls: [call] }] }, []))
+  const form = { ...initialMoveForm(step, id), addresses: { [TOKEN]: entered } }
+  expect(reviewMove(step, form, { ...chain, id }, content).amounts.map(({ text }) => text)).toEqual([proposed])
+})

@@ -1,0 +1,45 @@
+import { toHex } from 'viem'
+import { expect, test } from 'vitest'
+import { writeDecimal } from '../numbers/decimal'
+import { addressOf, BLOCK_MS, fakeChain, fakePool, fakeToken } from './fake-chain.fixture'
+import { readPool } from './v3-pool'
+
+const [POOL, BASE, QUOTE] = [1, 2, 3].map(addressOf)
+const BLOCK = 100_000
+const NOW_MS = BLOCK * BLOCK_MS
+const [DEEP, THIN] = [1_000_000, 50_000]
+const entry = {
+  ...{ contract: POOL, windowMs: 1_800_000, minDepth: '100000', confirmedPrice: '1' },
+  baseToken: { address: BASE, index: 0, decimals: 18, symbol: 'BASE' },
+  quoteToken: { address: QUOTE, index: 1, decimals: 18, symbol: 'QUOTE' },
+}
+
+/** Reads a pool whose depth at a price of 1 is a function of the age in seconds, and describes its weakness. */
+async function read({ depth = () => DEEP, price = 1, balances = [1e9, 1e9], historyMs = 86_400_000 }) {
+  const liquidity = (timeMs) => depth((NOW_MS - timeMs) / 1000) * 1e20
+  const contracts = {
+    [POOL]: fakePool({ tokens: [BASE, QUOTE], price: () => price, liquidity, historyMs: () => historyMs }),
+    [BASE]: fakeToken('BASE', 18, () => balances[0]),
+    [QUOTE]: fakeToken('QUOTE', 18, () => balances[1]),
+  }
+  const context = { config: { chain: 'eip155:1' }, chain: fakeChain(contracts, () => NOW_MS), block: { hash: toHex(BLOCK, { size: 32 }) } }
+  return readPool(context, entry).then(
+    ({ weakness }) => (weakness?.fall ? `fell to ${Number(writeDecimal(weakness.fall)).toFixed(2)}` : (weakness?.fault.code ?? 'sound')),
+    ({ code }) => `refused as ${code}`,
+  )
+}
+
+test.each([
+  ['that is deep', {}, 'sound'],
+  ['whose liquidity left two minutes ago', { depth: (ageS) => (ageS <= 120 ? THIN : DEEP) }, 'pool_too_thin'],
+  ['whose liquidity came two minutes ago', { depth: (ageS) => (ageS <= 120 ? DEEP : THIN) }, 'pool_too_thin'],
+  ['that one swap emptied for a block', { depth: (ageS) => (ageS === 600 ? 0 : DEEP) }, 'sound'],
+  ['with a narrow position and little of its base token', { balances: [THIN, 1e9] }, 'pool_too_thin'],
+  ['with a narrow position and little of its quote token', { balances: [1e9, THIN] }, 'pool_too_thin'],
+  ['that holds almost nothing', { balances: [1_000, 1_000] }, 'refused as pool_empty'],
+  ['with a third of the window’s history', { historyMs: 600_000 }, 'pool_history_short'],
+  ['with a minute of history', { historyMs: 60_000 }, 'refused as pool_history_short'],
+  ['that is thin after a fall', { depth: () => THIN, price: 0.5 }, 'fell to 0.50'],
+])('a pool %s', async (_, given, expected) => {
+  expect(await read(given)).toBe(expected)
+})
