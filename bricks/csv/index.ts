@@ -109,7 +109,7 @@ const readRows = readingWith(ROW_RULES, (context: ExecuteContext<unknown, never>
   const { inputs, workflow } = context
   const config = csvConfig.parse(context.config)
   return workflow?.paidFields && inputs.value !== null
-    ? readPayRows(documentText(inputs.value), config, workflow.paidFields, reading, workflow)
+    ? readPayRows(documentText(inputs.value), config, reading, workflow)
     : read({ config, inputs }, reading)
 })
 
@@ -138,8 +138,8 @@ const newest: Brick = {
   })),
   data: {
     ...fourth.data,
-    readPayRows: (config, text, fields, explain) =>
-      readPayRows(documentText(text), csvConfig.parse(config), fields, { ...ROW_RULES, itemUses: [], explain }, { isOnlyPaid: true }).value,
+    readPayRows: (config, text, facts, explain) =>
+      readPayRows(documentText(text), csvConfig.parse(config), { ...ROW_RULES, itemUses: [], explain }, facts).value,
   },
   execute(context) {
     const { config, inputs } = context

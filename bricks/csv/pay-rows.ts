@@ -1,5 +1,6 @@
-import { Fault, type Json, type PortValues, readNumber, type WorkflowFacts, withOrder } from '../kit'
+import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit'
 import { looksNumeric } from '../kit/confirmed/read-value'
+import type { PaymentFacts } from '../kit/definition/execute'
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
 import { ROW_NOTES } from '../kit/pay-list/cells'
@@ -20,16 +21,15 @@ import { findTimeColumns, timesIn } from './times'
 const COMPARED_ROWS = 50
 
 /**
- * Reads the rows of a file that a later brick pays, which reads these `fields`. Cells become numbers as in any other file, so ids and
+ * Reads the rows of a file that a later brick pays. Cells become numbers as in any other file, so ids and
  * filters stay the same. A doubt about one row is noted in that row, for the paying brick to refuse it alone.
  * @throws {Fault} `not_csv`, `column_missing`, `text_too_large`.
  */
 export function readPayRows(
   file: string,
   config: CsvConfig,
-  fields: readonly string[],
   reading: Reading,
-  { isOnlyPaid, paidFilters }: Pick<WorkflowFacts, 'isOnlyPaid' | 'paidFilters'>,
+  { paidFields: fields = [], paidFilters, isOnlyPaid }: PaymentFacts,
 ): PortValues {
   const { body, ...split } = splitTable(file, config, reading)
   const filled = body.filter((row) => countFilled(row) > 0)
@@ -81,11 +81,10 @@ export function readPayRows(
   return { value: read.map(({ json }) => json), ...(times && { time: readRowTimes(read, times, config.dateOrder, reading.explain) }) }
 }
 
-/** A filter such as `@.status != "cancelled"` passes every row that lacks its field. The notes on a row are not the file’s to supply. */
-function refuseMissingFields({ columns }: Table, filters: WorkflowFacts['paidFilters'] = []): void {
-  const known = new Set<string>([...columns, ...Object.values(ROW_NOTES)])
+/** A filter such as `@.status != "cancelled"` passes every row that lacks its field. */
+function refuseMissingFields({ columns }: Table, filters: PaymentFacts['paidFilters'] = []): void {
   for (const { text, fields } of filters) {
-    const missing = fields.find((field) => !known.has(field))
+    const missing = fields.find((field) => !columns.includes(field))
     if (missing !== undefined)
       throw new Fault(
         'column_missing',

@@ -58,7 +58,12 @@ const jsonSelect = defineBrick({
     keepsWhole: ({ path }) => pathName(path) === '',
     // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
     itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
-    itemFilter: ({ path }) => ({ text: path, fields: compilePath(path).filteredFields() }),
+    itemFilter({ path, take }) {
+      const query = compilePath(path)
+      // A single match is no list, so the items that were tested are not the rows of the result.
+      const absent = query.absentFields().map(({ keys, ...field }) => (keys && take === 'all' ? { ...field, keys } : field))
+      return { text: path, fields: query.filteredFields(), absent }
+    },
     outputName: ({ path }) => pathName(path),
   },
   summaryPhrase: ({ path }) => `select ${pathName(path) || 'the whole response'}`,

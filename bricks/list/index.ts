@@ -71,6 +71,7 @@ const list = defineBrick({
   data: {
     listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
     itemUse,
+    keepsItems: ({ operation }) => ['filter', 'sort', 'slice', 'unique'].includes(operation),
   },
   codes: {
     bad_list: {

@@ -106,6 +106,12 @@ export const safeCallsV2Config = z.object({
     placeholder: 'Automatic',
     description: 'A longer list takes several transactions. If empty, it is 16 for one token transfer per item.',
   }),
+  optionalFields: z.array(z.string().min(1).max(2000)).max(50).optional().meta({
+    title: 'Optional fields',
+    widget: 'list',
+    description: 'A row is held if it passes a filter such as != without having its field. List the fields that good rows lack.',
+    advanced: true,
+  }),
   owedEachTime: z.boolean().default(false).meta({
     title: 'Each scheduled time is owed',
     widget: 'toggle',

@@ -4,6 +4,7 @@ import { findOutdated } from '../kit/pay-list/reads'
 import type { ListColumns, PayList } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
 import type { SafeCallsV2Config } from './config'
+import { maxItemsOf } from './gas'
 import { LIST_PORT, readableCalls, valuesTakenBy } from './listed-calls'
 import type { Typed } from './values'
 
@@ -27,7 +28,7 @@ const rowArguments = (config: SafeCallsV2Config) =>
 
 /** Describes how the settings read a row. */
 export function payListOf(config: SafeCallsV2Config): PayList {
-  const { chain, confirmedList, caseSensitiveIds } = config
+  const { chain, confirmedList, caseSensitiveIds, optionalFields = [] } = config
   const all = rowArguments(config)
   const id = readItemField(config.idField)
   const amounts = all.flatMap(({ field, token, decimals }) => (decimals === undefined ? [] : { field, token, decimals }))
@@ -36,6 +37,8 @@ export function payListOf(config: SafeCallsV2Config): PayList {
     reads: { chain, id, fields: all.flatMap(({ field, decimals }) => (decimals === undefined ? field : [])), amounts },
     columns: { id, recipient: all.find(({ isAddress }) => isAddress)?.field, amount: amounts[0]?.field },
     confirmed: confirmedList && caseSensitiveIds ? { ...confirmedList, idCase: 'mixed' } : confirmedList,
+    optionalFields,
+    rowsPerReport: maxItemsOf(config),
   }
 }
 

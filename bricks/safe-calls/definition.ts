@@ -11,6 +11,7 @@ import { checkSafeCalls } from './check'
 import { codes } from './codes'
 import { type SafeCallsConfig, safeCallsConfig } from './config'
 import { describeCalls } from './describe'
+import { checkFilters, filterCodes } from './filter-warning'
 import { maxItemsOf, reportGas } from './gas'
 import { encodeItems, listedKeys } from './items'
 import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
@@ -29,6 +30,7 @@ export const singleReport: SettleSpec<SafeCallsConfig> = {
   describe: describeCalls,
   results: resultsOf,
   warnOfId,
+  checkFilters,
   decimals: (config) =>
     Object.fromEntries(
       wiredArguments(config).flatMap(({ port, argument: { name, decimalsOf } }) =>
@@ -103,7 +105,7 @@ export const shared = defineBrick({
     autoWireHints: { first: 'summary' },
     searchPresets: [{ terms: ['pay each', 'pay a list', 'payouts', 'payroll', 'airdrop'], settings: { forEach: true } }],
   },
-  codes,
+  codes: { ...codes, ...filterCodes },
   settle: singleReport,
 })
 

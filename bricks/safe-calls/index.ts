@@ -21,13 +21,18 @@ export default defineBrick({
   earlier: [v1],
   summary: 'Pays each item of a list once, or makes ordered calls, from your Safe. Experimental.',
   config: safeCallsV2Config,
-  settingConditions: { ...shared.settingConditions, caseSensitiveIds: { forEach: ['true'] }, confirmedList: { forEach: ['true'] } },
+  settingConditions: {
+    ...shared.settingConditions,
+    caseSensitiveIds: { forEach: ['true'] },
+    optionalFields: { forEach: ['true'] },
+    confirmedList: { forEach: ['true'] },
+  },
   check: (context) => [...(shared.check?.(context) ?? []), ...checkConfirmation(context.config)],
   codes: { ...shared.codes, ...confirmationCodes },
   data: {
     payList: (config) => (config.forEach ? payListOf(config) : undefined),
     columnSettings,
-    previewRows: (config, rows) => readRows({ config, inputs: { [LIST_PORT]: rows }, inputTypes: {} }),
+    previewRows: (config, rows, filterFields = []) => readRows({ config, inputs: { [LIST_PORT]: rows }, inputTypes: {}, filterFields }),
   },
   settle: {
     ...singleReport,

@@ -1,6 +1,7 @@
 import { zeroHash } from 'viem'
 import { Fault, type SettleContext, truncate } from '../kit'
 import type { AccountRow, RowRefusal } from '../kit/definition/account'
+import { checkFilterFields } from '../kit/pay-list/filters'
 import { readItemField } from '../kit/safe/argument-source'
 import { foldId, respelledRefusal } from '../kit/safe/spelling'
 import type { SafeCallsV2Config } from './config'
@@ -11,7 +12,7 @@ import { type ListedCall, readCalls } from './listed-calls'
 import { fieldOf, type Typed } from './values'
 
 /** What the rows of a list are read from. */
-export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inputs' | 'inputTypes'>
+export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inputs' | 'inputTypes' | 'filterFields'>
 
 /**
  * Reads each row of the list independently, so a row that cannot be paid has a refusal and holds up no other. A row that is listed twice is
@@ -31,7 +32,7 @@ export function readRows(context: RowContext): AccountRow[] {
 
 /** Any fault in here refuses this row alone. */
 function readRow(
-  { config, inputs, inputTypes }: RowContext,
+  { config, inputs, inputTypes, filterFields = [] }: RowContext,
   calls: readonly ListedCall[],
   item: Typed,
   index: number,
@@ -53,6 +54,7 @@ function readRow(
   const subject = `Item “${truncate(row.id ?? '', 70)}”`
   attempt(() => {
     const plain = naming(subject, () => check(item))
+    naming(subject, () => checkFilterFields(item.value, filterFields, config.optionalFields ?? []))
     row.calls = calls.flatMap((call) =>
       naming(`${subject}, call ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item: plain }, config)),
     )

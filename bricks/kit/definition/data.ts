@@ -1,7 +1,8 @@
+import type { FilterField } from '../pay-list/filters'
 import type { ListColumns, PayList } from '../pay-list/schema'
 import type { Value } from '../types/values'
 import type { AccountRow, ValueOrigin } from './account'
-import type { ItemFilter, ItemUse } from './execute'
+import type { ItemFilter, ItemUse, PaymentFacts } from './execute'
 import type { RowChoice } from './row-choice'
 
 /** A product of inputs. `a * a / b` has the factors `[['a', 1], ['a', 1], ['b', -1]]`. */
@@ -31,8 +32,10 @@ export interface DataTraits<Config> {
   listUse?(config: Config): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
   /** For bricks that take a list: what they do with its items. The results of earlier readers depend on it, so it must not change. */
   itemUse?(config: Config): ItemUse | undefined
-  /** For bricks that select items by their fields: the condition. A pay list’s reader refuses a file without those fields. */
+  /** For bricks that select items by their fields: the condition. A pay list is refused or held without those fields. */
   itemFilter?(config: Config): ItemFilter
+  /** Whether the result is a list of unchanged items of the input list. */
+  keepsItems?(config: Config): boolean
   /** For triggers and sources: the origin of each output that is not a `field`. */
   origins?(config: Config): Readonly<Record<string, ValueOrigin>>
   /** Whether the result changes with every part of the inputs, as a hash does. Other transforms are taken to select a part. */
@@ -44,9 +47,9 @@ export interface DataTraits<Config> {
   /** For such a brick: the settings that make it read these columns. */
   columnSettings?(config: Config, columns: ListColumns): { path: (string | number)[]; value: string }[]
   /** For such a brick: what it makes of these rows, without its other inputs. @throws {Fault} */
-  previewRows?(config: Config, rows: Value[]): AccountRow[]
-  /** For bricks that parse a file: its rows, as a brick that pays these fields would get them. @throws {Fault} */
-  readPayRows?(config: Config, text: string, fields: readonly string[], explain: (note: string) => void): Value | undefined
+  previewRows?(config: Config, rows: Value[], filterFields?: readonly FilterField[]): AccountRow[]
+  /** For bricks that parse a file: its rows, as the brick that pays them would get them. @throws {Fault} */
+  readPayRows?(config: Config, text: string, facts: PaymentFacts, explain: (note: string) => void): Value | undefined
   /** The text format that the brick parses. */
   parsedFormat?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

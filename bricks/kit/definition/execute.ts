@@ -1,6 +1,7 @@
 import type { Hex } from '../chains/hex'
 import type { FaultData } from '../fault'
 import type { Host, Need } from '../host'
+import type { AbsentField } from '../json/json-path-absent'
 import type { ReleasedRange } from '../numbers/released-range'
 import type { PortValues, Value } from '../types/values'
 import type { InputTypes } from './ports'
@@ -25,6 +26,8 @@ export interface ItemFilter {
   text: string
   /** The fields that it reads from an item, by their exact names. */
   fields: readonly string[]
+  /** The fields whose absence lets an item pass. A fix writes their `stricter` condition to the setting `path`. */
+  absent: readonly AbsentField[]
 }
 
 /** What a brick may know about the workflow around it. It follows from the bundle alone. */
@@ -40,6 +43,9 @@ export interface WorkflowFacts {
   /** Whether one brick pays those rows, and no other brick can look at their fields. */
   isOnlyPaid?: boolean
 }
+
+/** What a file’s reader knows about the payment of its rows. */
+export type PaymentFacts = Pick<WorkflowFacts, 'paidFields' | 'paidFilters' | 'isOnlyPaid'>
 
 /** The argument of a brick’s `execute`. */
 export interface ExecuteContext<Config, Needs extends Need> {

@@ -1,4 +1,6 @@
 import type { Fault } from '../fault'
+import type { FilterField } from '../pay-list/filters'
+import type { FilterWarning, RowStep } from '../pay-list/trace-filters'
 import type { RequestProtocol } from '../requests/protocol'
 import type { PortValues } from '../types/values'
 import type { AccountContext, AccountItem, AccountList, IdSource, SettleAccount } from './account'
@@ -13,6 +15,8 @@ export interface SettleContext<Config> {
   inputTypes: InputTypes
   /** The text of each input whose value is fixed. */
   constants?: Readonly<Record<string, string>>
+  /** For a brick that pays a list: the fields whose absence lets a row pass the filters before it. */
+  filterFields?: readonly FilterField[]
   /** The median of the times at which the members made their agreed observations, in Unix ms. */
   nowMs: number
   /** `deployment`, `bundle` and `run` are 32-byte ids in 0x-hex. */
@@ -63,11 +67,13 @@ export interface SettleSpec<Config> {
   /** Set if the brick makes its calls from a Safe. Its only target is the Safe module on that chain. @throws {Fault} if `check` has an error. */
   account?(context: AccountContext<Config>): SettleAccount
   /** For a brick with an `account`: the items that `call` encodes for these inputs, in the same order. */
-  items?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): AccountItem[]
+  items?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes' | 'filterFields'>): AccountItem[]
   /** For such a brick: the key of each id in these inputs, even if `call` would throw. It is undefined for an item without a valid id. */
   listedKeys?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): (`0x${string}` | undefined)[]
   /** For such a brick: the warning for an id with this source, if any. Without a source, the one for a message that is paid without an id. */
   warnOfId?(source: IdSource | undefined): { code: string; message: string } | undefined
+  /** For such a brick: the warnings about the filters among the valid bricks `before` it. */
+  checkFilters?(payer: RowStep, before: readonly RowStep[]): FilterWarning[]
   /** If a payment is owed at each scheduled time: the unwired input that receives that time, in ISO 8601, as the payment’s id. */
   paydayInput?(config: Config): string | undefined
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */
@@ -94,7 +100,7 @@ export interface SettleSpec<Config> {
    */
   outcomePort?: string
   /** Returns the values of those further outputs for a dry run, which assumes that the whole write is delivered. */
-  assumeDelivered?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): PortValues
+  assumeDelivered?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes' | 'filterFields'>): PortValues
   /** Returns the gas that `call` gives the receiver, for checks before any run. */
   deliveryGas(config: Config): number
   call(context: SettleContext<Config>): SettleCall

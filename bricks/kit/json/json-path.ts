@@ -3,6 +3,7 @@ import { RE2JS } from 're2js'
 import { Fault } from '../fault'
 import { suggestJsonPath } from '../fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
+import { type AbsentField, absentFieldsOf } from './json-path-absent'
 import { filteredFieldsOf } from './json-path-filters'
 import { type PathGap, queryWithGaps } from './json-path-gaps'
 import { keysOf } from './key-order'
@@ -23,6 +24,8 @@ export interface CompiledPath {
   selectWithGaps(value: Json): (PathMatch | PathGap)[]
   /** Returns the fields that the query’s filters read from an item. */
   filteredFields(): string[]
+  /** Returns the fields whose absence lets an item pass one of those filters. */
+  absentFields(): AbsentField[]
 }
 
 const MAX_PATH_LENGTH = 2000
@@ -73,6 +76,7 @@ function bind(path: string): CompiledPath {
         'gap' in entry ? entry : { value: valueAt(value, entry.location), location: entry.location },
       ),
     filteredFields: () => filteredFieldsOf(query),
+    absentFields: () => absentFieldsOf(query, path),
   }
 }
 

@@ -49,4 +49,7 @@ export interface PayList {
   reads: Pick<ConfirmedList, 'chain' | 'id' | 'fields' | 'amounts'>
   columns: ListColumns
   confirmed: ConfirmedList | undefined
+  /** The fields of filters that good rows may lack. */
+  optionalFields: readonly string[]
+  rowsPerReport: number
 }

@@ -3,6 +3,7 @@ import { type AfterWriteInput, evaluateAfterWrite, outputsOfResult } from '../..
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { own } from '../../protocol/evaluate/inputs'
 import { inputTypesOf } from '../../protocol/evaluate/program'
+import { filterFieldsOf } from '../../workflow/compile/pay-list/filter-fields'
 import { findBrick } from '../../workflow/compile/resolve'
 
 const PLACEHOLDER_TRANSACTION = `0x${'0'.repeat(64)}`
@@ -18,7 +19,8 @@ export async function assumeDelivery(tail: TailResult, input: Omit<AfterWriteInp
     if (!trace) continue
     const isDue = tail.reports.some(({ node }) => node === write.id)
     const isAssumed = isDue && Object.keys(trace.outputs).length === 0
-    const context = { config: write.config, inputs: trace.inputs, inputTypes: inputTypesOf(write, types) }
+    const filterFields = filterFieldsOf(plan.steps, input.catalogue, write.id)
+    const context = { config: write.config, inputs: trace.inputs, inputTypes: inputTypesOf(write, types), filterFields }
     const assumed = (): PortValues => ({
       ...findBrick(input.catalogue, write.brick, write.version)?.settle?.assumeDelivered?.(context),
       ...outputsOfResult({ kind: 'delivered', transaction: PLACEHOLDER_TRANSACTION, outputs: {} }),

@@ -1,6 +1,7 @@
 import type { Hex, InputTypes, SettleCall } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { constantsOfStep, inputTypesOfStep } from '../../workflow/compile/accounts'
+import { filterFieldsOf } from '../../workflow/compile/pay-list/filter-fields'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { StepTrace } from '../evaluate/trace'
 import type { Outcome } from './attestation'
@@ -34,7 +35,10 @@ export function callOf(
     config: step.config,
     inputs,
     inputTypes: inputTypesAt(step, bundle),
-    ...(settle.account && { constants: constantsOfStep(step, bundle.content) }),
+    ...(settle.account && {
+      constants: constantsOfStep(step, bundle.content),
+      filterFields: filterFieldsOf(bundle.content.plan.steps, catalogue, step.id),
+    }),
     nowMs,
     deployment,
     bundle: bundle.digest,

@@ -1,4 +1,4 @@
-import type { AccountItem, Hex, InputTypes, PortValues, SettleAccount } from '../../../bricks/kit'
+import type { InputTypes, SettleAccount } from '../../../bricks/kit'
 import { type Catalogue, findBrick } from './catalogue'
 import type { Step } from './plan'
 import { typeOf } from './port-fit'
@@ -35,18 +35,4 @@ export function accountOf(content: Content, catalogue: Catalogue, node: string):
   return (
     step && settle?.account?.({ config: step.config, inputs: inputTypesOfStep(step, content), constants: constantsOfStep(step, content) })
   )
-}
-
-/** Returns the items of such a step’s report, in the payload’s order. `inputs` are those of the step’s trace. @throws {Fault} */
-export function accountItemsOf(content: Content, catalogue: Catalogue, node: string, inputs: PortValues): AccountItem[] {
-  const step = content.plan.steps.find(({ id }) => id === node)
-  const settle = step && findBrick(catalogue, step.brick, step.version)?.settle
-  return (step && settle?.items?.({ config: step.config, inputs, inputTypes: inputTypesOfStep(step, content) })) ?? []
-}
-
-/** Returns the key of each id in such a step’s inputs, even if they cannot be encoded. It is undefined for an item without a valid id. */
-export function listedKeysOf(content: Content, catalogue: Catalogue, node: string, inputs: PortValues): (Hex | undefined)[] {
-  const step = content.plan.steps.find(({ id }) => id === node)
-  const settle = step && findBrick(catalogue, step.brick, step.version)?.settle
-  return (step && settle?.listedKeys?.({ config: step.config, inputs, inputTypes: inputTypesOfStep(step, content) })) ?? []
 }

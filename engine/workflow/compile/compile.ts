@@ -35,6 +35,7 @@ import { checkUnverified } from './checks/check-unverified'
 import { checkUpkeepTarget } from './checks/check-upkeep-target'
 import { checkWake } from './checks/check-wake'
 import { checkWakesItself } from './checks/check-wakes-itself'
+import { nodesBefore } from './checks/nodes-before'
 import { attributeToDisabledNodes, viewsOfDisabled } from './disabled'
 import { checkFeedNames } from './feed-names/check-feed-names'
 import { withInstanceViews } from './instance-views'
@@ -183,6 +184,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkReadBeforeCall(validNodes, original.meta.targets),
     ...checkCallOrder(validNodes, afterWrites.of, original.meta.targets),
     ...checkAccounts(resolved, invalidNodeIds),
+    ...validNodes.flatMap((one) => one.brick.settle?.checkFilters?.(one, nodesBefore(one, validNodes)) ?? []),
     ...checkStoppedReference(resolved),
     ...checkUntrackedWrites(resolved, original.meta.targets),
     ...checkOptionalValues(validNodes, loops.of),

@@ -1,6 +1,7 @@
 import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
 import type { BatchNames } from '../../../protocol/settle/safe-batch/batch'
-import { accountItemsOf, accountOf } from '../../../workflow/compile/accounts'
+import { accountOf } from '../../../workflow/compile/accounts'
+import { accountItemsOf } from '../../../workflow/compile/pay-list/account-items'
 import type { RuntimeDeps } from '../../deps'
 import { isPrepared, type LoadedRun, withVersion } from '../load'
 import { outcomeOf } from '../outcome'

@@ -3,8 +3,8 @@ import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { triggerItem } from '../../../protocol/record/lost-work'
 import { faultKeysOf, jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import type { Bundle } from '../../../workflow/bundle/bundle'
-import { listedKeysOf } from '../../../workflow/compile/accounts'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
+import { listedKeysOf } from '../../../workflow/compile/pay-list/account-items'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 
 /** The item that a run’s Safe steps open by failing before they have a report, and the earlier such items that they replace. */

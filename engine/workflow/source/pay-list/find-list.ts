@@ -1,6 +1,9 @@
 import type { Brick } from '../../../../bricks/kit'
 import type { PayList } from '../../../../bricks/kit/pay-list/schema'
 import { type Catalogue, findBrick } from '../../compile/catalogue'
+import { runOrder } from '../../compile/order'
+import type { PlanSteps } from '../../compile/pay-list/filter-fields'
+import { bypass } from '../../graph/bypass'
 import type { Graph, GraphNode, PortRef } from '../../graph/graph'
 import { findReader, type ReaderInGraph } from '../find-reader'
 
@@ -20,6 +23,8 @@ export interface ListInGraph extends Payer {
   readers: ReaderInGraph[]
   /** The one that takes the rows from a response. Without it, the response is the list. */
   reader: ReaderInGraph | undefined
+  /** The enabled bricks of the graph that have valid settings. */
+  steps: PlanSteps
 }
 
 /** Returns undefined for a brick that pays no list, or whose settings are not valid. An invalid confirmation counts as none. */
@@ -35,12 +40,25 @@ export function payerOf(node: GraphNode, catalogue: Catalogue): Payer | undefine
 export function findLists(graph: Graph, catalogue: Catalogue, id?: string): ListInGraph[] {
   const lists = graph.nodes.flatMap((node) => {
     const payer = payerOf(node, catalogue)
-    return payer ? { ...payer, ...traceBack(graph, catalogue, { node: node.id, port: payer.list.port }) } : []
+    return payer
+      ? { ...payer, steps: stepsOf(graph, catalogue), ...traceBack(graph, catalogue, { node: node.id, port: payer.list.port }) }
+      : []
   })
   return lists.filter(({ node, readers }) => id === undefined || node.id === id || readers.some((reader) => reader.node.id === id))
 }
 
-function traceBack(graph: Graph, catalogue: Catalogue, input: PortRef): Omit<ListInGraph, keyof Payer> {
+function stepsOf(graph: Graph, catalogue: Catalogue): PlanSteps {
+  const enabled = bypass(graph)
+  return runOrder(enabled).order.flatMap((id) => {
+    const node = enabled.nodes.find((each) => each.id === id)
+    const config =
+      node && (payerOf(node, catalogue)?.config ?? findBrick(catalogue, node.brick, node.version)?.config.safeParse(node.config).data)
+    const inputs = Object.fromEntries(enabled.wires.flatMap(({ from, to }) => (to.node === id ? [[to.port, from] as const] : [])))
+    return node && config ? { id, brick: node.brick, version: node.version, config, inputs } : []
+  })
+}
+
+function traceBack(graph: Graph, catalogue: Catalogue, input: PortRef): Omit<ListInGraph, keyof Payer | 'steps'> {
   const wiredTo = (id: string, ports: readonly string[]) => graph.wires.find(({ to }) => to.node === id && ports.includes(to.port))?.from
   const readers: ReaderInGraph[] = []
   const seen = new Set<string>()

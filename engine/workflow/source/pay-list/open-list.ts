@@ -1,4 +1,4 @@
-import { Fault, type Json } from '../../../../bricks/kit'
+import { type Brick, Fault, type Json } from '../../../../bricks/kit'
 import { formatPath } from '../../../../bricks/kit/confirmed/path'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
 import { compilePath } from '../../../../bricks/kit/json/json-path'
@@ -6,6 +6,8 @@ import { parseResponse, startsLikeJson } from '../../../../bricks/kit/json-text/
 import { documentText } from '../../../../bricks/kit/text-fields'
 import { sniffFormat } from '../../../../bricks/kit/text-format'
 import { type Catalogue, newestBrick } from '../../compile/catalogue'
+import type { PlanSteps } from '../../compile/pay-list/filter-fields'
+import { paymentFactsOf } from '../../compile/pay-list/payment-facts'
 import type { GraphNode } from '../../graph/graph'
 import { READERS } from '../draw-sources'
 import { attempt } from '../fields'
@@ -16,17 +18,17 @@ import type { ListInGraph } from './find-list'
 export interface OpenList {
   format: 'json' | 'csv'
   settings: GraphNode['config']
-  /** Returns the rows as they arrive at a brick that pays these fields. @throws {Fault} */
+  /** Returns the rows that the reader outputs for a brick that pays these fields. @throws {Fault} */
   read(fields: readonly string[], explain: (note: string) => void): Json[]
+  /** Returns what the JSON selects between the reader and the payment make of those rows. @throws {Fault} */
+  select(rows: Json[]): Json[]
+  /** The workflow, with these settings in the reader. */
+  steps: PlanSteps
 }
 
 /** Finds the list in a response. A single reader directly after an HTTP fetch may be replaced by that of another format. @throws {Fault} */
-export function openList(
-  response: string,
-  { reader, readers }: ListInGraph,
-  catalogue: Catalogue,
-  choices: ListChoices,
-): OpenList | ListQuestion {
+export function openList(response: string, found: ListInGraph, catalogue: Catalogue, choices: ListChoices): OpenList | ListQuestion {
+  const { reader, readers } = found
   const text = documentText(response)
   const format =
     reader?.fetch && readers.length === 1
@@ -51,20 +53,47 @@ export function openList(
     const config = brick?.config.safeParse(settings).data
     if (!config)
       throw new Fault('bad_config', 'A setting of the CSV brick is not valid.', { remedy: 'Correct it, and confirm the list then.' })
-    return { format, settings, read: (fields, explain) => asList(brick.data?.readPayRows?.(config, text, fields, explain)) }
+    const steps = stepsWith(found, brick, settings)
+    const facts = paymentFactsOf(reader?.node.id ?? '', steps, catalogue)
+    const later = readers.slice(0, -1).filter(({ node }) => !node.disabled)
+    return {
+      ...{ format, settings, steps },
+      read: (paidFields, explain) => asList(brick.data?.readPayRows?.(config, text, { ...facts, paidFields }, explain)),
+      select: (rows) => asList(later.reduceRight<Json | undefined>((json, { node }) => selected(json ?? null, node.config), rows)),
+    }
   }
   const json = parseResponse(text)
   const opened = (settings: GraphNode['config']): OpenList => {
-    const matches = compilePath(String(settings.path ?? '$')).selectInOrder(json)
-    const rows = settings.take === 'all' ? matches : asList(matches.at(settings.take === 'last' ? -1 : 0))
-    return { format: 'json', settings, read: () => rows }
+    const rows = asList(selected(json, settings))
+    const steps = stepsWith(found, newestBrick(catalogue, READERS.json.brick), settings)
+    return { format: 'json', settings, steps, read: () => rows, select: (all) => all }
   }
   if (!reader) return opened({})
   const current = choices.list === undefined && own.path !== undefined ? attempt(() => opened({ ...own, as: own.as ?? 'json' })) : undefined
   if (current) return current
+  // A proposed path has no filter, and would pay the rows that this one leaves out.
+  if (choices.list === undefined && hasFilter(own)) return opened({ ...own, as: own.as ?? 'json', take: 'all' })
   const paths = choices.list === undefined ? listsIn(json, []) : [choices.list]
   if (paths.length <= 1) return opened({ path: paths[0] ?? '$', as: 'json' })
   return { choice: 'list', text: 'Which list has the payments?', options: paths.map((list) => ({ label: list, choices: { list } })) }
+}
+
+/** Whether a reader’s settings leave out rows by their fields. */
+export const hasFilter = ({ path, where }: GraphNode['config']): boolean =>
+  (typeof path === 'string' && /\[\s*\?/.test(path)) || Object.keys(where ?? {}).length > 0
+
+function selected(json: Json, { path = '$', take }: GraphNode['config']): Json | undefined {
+  const matches = compilePath(String(path)).selectInOrder(json)
+  return take === 'all' ? matches : matches.at(take === 'last' ? -1 : 0)
+}
+
+/** The reader’s step may be missing, because its settings were incomplete. */
+function stepsWith({ steps, reader }: ListInGraph, brick: Brick | undefined, settings: GraphNode['config']): PlanSteps {
+  const config = brick?.config.safeParse(settings).data
+  if (!reader || !brick || !config) return steps
+  const { id } = reader.node
+  const inputs = steps.find((step) => step.id === id)?.inputs ?? {}
+  return [{ id, brick: brick.id, version: brick.version, config, inputs }, ...steps.filter((step) => step.id !== id)]
 }
 
 function asList(value: Json | undefined): Json[] {

@@ -1,9 +1,11 @@
 import { decimalLiteral, Fault, type FaultData, type Json } from '../../../../bricks/kit'
 import { cellOf, fieldsIn, ROW_NOTES, writtenCell } from '../../../../bricks/kit/pay-list/cells'
 import { payRowChecker } from '../../../../bricks/kit/pay-list/check-rows'
+import type { FilterField } from '../../../../bricks/kit/pay-list/filters'
 import { fieldsRead } from '../../../../bricks/kit/pay-list/reads'
 import type { ConfirmedList, ListColumns } from '../../../../bricks/kit/pay-list/schema'
 import { type Catalogue, newestBrick } from '../../compile/catalogue'
+import { filterFieldsOf } from '../../compile/pay-list/filter-fields'
 import type { Graph, GraphNode } from '../../graph/graph'
 import { syncParameters } from '../../graph/parameters/sync-parameters'
 import { withSetting } from '../../graph/parameters/write-parameters'
@@ -11,7 +13,7 @@ import { type ConfirmedGraph, detachParameters, replaceReader } from '../confirm
 import { attempt } from '../fields'
 import type { ListChoices, ListQuestion } from './choices'
 import { type ListInGraph, type Payer, payerOf } from './find-list'
-import { type OpenList, openList } from './open-list'
+import { hasFilter, type OpenList, openList } from './open-list'
 import { proposeColumns } from './propose-columns'
 import { proposeCurrency, proposeFormat, proposeIdCase } from './propose-notation'
 
@@ -63,8 +65,18 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
     return
   }
   proposal.format = opened.format
-  const plain = opened.read([], (note) => doubts.push(note))
-  if (plain.length === 0) throw cannotConfirm('The list has no rows.', 'Confirm it while it has a payment, or on a saved response.')
+  const unfiltered = opened.read([], (note) => doubts.push(note))
+  const plain = opened.select(unfiltered)
+  const before = found.reader?.node.config ?? {}
+  if (hasFilter(before) && !hasFilter(opened.settings))
+    doubts.push(`Confirming removes the filter of the brick “${found.reader?.node.id}”, so the rows that it left out are paid too.`)
+  if (plain.length < unfiltered.length) doubts.push(`JSON select passes on ${plain.length} of the file’s ${unfiltered.length} rows.`)
+  const isFiltered = unfiltered.length > 0 || hasFilter(opened.settings)
+  if (plain.length === 0)
+    throw cannotConfirm(
+      isFiltered ? 'No row of the list passes its filter.' : 'The list has no rows.',
+      'Confirm it while it has a payment, or on a saved response.',
+    )
   const names = [...new Set(plain.flatMap((row) => fieldsIn(row)))].slice(0, 200)
   proposal.fields = names.length > 0 ? names : ['']
   proposal.firstRows = plain.slice(0, MAX_FIRST_ROWS).map((row) => proposal.fields.map((field) => writtenCell(row, field) ?? ''))
@@ -82,25 +94,29 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
   }
   const payer = edit(found, found.brick.data?.columnSettings?.(found.config, picked.columns) ?? [])
   const { reads, confirmed: earlier } = payer.list
-  const rows = opened.read(fieldsRead(reads), () => {})
+  const all = opened.read(fieldsRead(reads), () => {})
+  const rows = opened.select(all)
   const sample = { rows, list: payer.list, choices, questions }
   const confirmed = {
     ...reads,
     ...proposeCurrency(sample),
     ...proposeFormat(sample),
     idCase: proposeIdCase(sample),
-    ...proposeEnd(rows, earlier, choices, questions),
+    ...proposeEnd(all, earlier, choices, questions),
   }
   const final = edit(payer, [{ path: ['confirmedList'], value: confirmed }])
   proposal.confirmed = final.list.confirmed ?? confirmed
-  proposal.rows = previewRows(rows, final)
+  const filterFields = filterFieldsOf(opened.steps, catalogue, found.node.id)
+  proposal.rows = previewRows(rows, final, filterFields)
   if (found.list.reads.id !== '' && found.list.reads.id !== reads.id)
     doubts.push(`The id was “${found.list.reads.id}”. If this job has paid a row under another id, it pays that row again.`)
   if (reads.id === picked.columns.recipient) doubts.push('The recipient is the id, so this job pays each address only once, ever.')
-  if (found.readers[0] !== found.reader) doubts.push('These are all rows of the file. A run pays only those that JSON select passes on.')
   if (questions.length > 0) return
-  if (proposal.rows.every(({ refusal }) => refusal))
-    throw cannotConfirm(`No row could be paid. ${proposal.rows[0]?.refusal}`, 'Check the columns, the currency and the decimal mark.')
+  if (proposal.rows.every(({ refusal }) => refusal)) {
+    const first = final.brick.data?.previewRows?.(final.config, rows, filterFields)[0]?.refusal
+    const remedy = first?.code === 'filter_field_missing' ? first.remedy : 'Check the columns, the currency and the decimal mark.'
+    throw cannotConfirm(`No row could be paid. ${proposal.rows[0]?.refusal}`, remedy)
+  }
   proposal.result = { node: final.node, reader: { format: opened.format, settings: opened.settings } }
 }
 
@@ -121,8 +137,8 @@ function proposeEnd(rows: readonly Json[], earlier: ConfirmedList | undefined, c
   return lineBreak === false ? { endsWithoutLineBreak: true as const } : {}
 }
 
-function previewRows(rows: Json[], { brick, config, list }: Payer): ListRow[] {
-  const read = new Map(brick.data?.previewRows?.(config, rows).map((row) => [row.index, row]))
+function previewRows(rows: Json[], { brick, config, list }: Payer, filterFields: readonly FilterField[]): ListRow[] {
+  const read = new Map(brick.data?.previewRows?.(config, rows, filterFields).map((row) => [row.index, row]))
   const check = payRowChecker(rows, list)
   const cell = (row: Json | undefined, field: string | undefined) =>
     row === undefined || field === undefined ? undefined : writtenCell(row, field)

@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest'
+import { compilePath } from '../../../../bricks/kit'
+import { catalogue } from '../../../analysis/consequences/version'
+import { fixesOf } from '../../graph/diagnostic'
+import { compile } from '../compile'
+import { graphOf, payListSettings } from '../safe-calls.fixture'
+
+const CANCELLED = '$.payouts[?@.status != "cancelled"]'
+const SCRIPT = { code: 'function main({ value }) { return value }', inputs: { value: 'list<json>' }, output: 'json' }
+
+function warningsOf(path: string, { version = 2, pay = {}, isScripted = false } = {}) {
+  const graph = graphOf(
+    {
+      start: ['manual@1'],
+      fetch: ['http-fetch@6', { url: 'https://books.example/payouts' }],
+      read: ['json-select@6', { path, as: 'json', take: 'all' }],
+      next: isScripted ? ['script@2', SCRIPT] : ['list@2', { operation: 'slice', items: 'any' }],
+      agree: ['identical@1'],
+      pay: [`safe-calls@${version}`, { ...payListSettings(), ...pay }],
+    },
+    ['start.run > fetch.run', 'fetch.body > read.json', 'read.value > next.value', 'next.value > agree.value', 'agree.value > pay.items'],
+  )
+  const { diagnostics } = compile(graph, catalogue)
+  expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([])
+  return diagnostics.filter(({ code }) => code === 'filter_passes_missing')
+}
+
+it.each([
+  ['@.status != "cancelled"', ['status']],
+  ['!(@.status == "cancelled")', ['status']],
+  ['!@.cancelled', ['cancelled']],
+  ['!match(@.state, "cancel.*")', ['state']],
+  ['!(@.risk > 5 || @.kind != "bill")', ['risk']],
+  ['@.amount > 0 && @.invoice.status != "void"', ['invoice.status']],
+  ['count(@.holds[*]) == 0', ['holds']],
+  ['@.paid != @.amount', ['paid', 'amount']],
+  ['@[3] != "cancelled"', ['3']],
+  ['$.state != "draft"', ['$.state']],
+  ['@.status == "due" || @.amount <= 5', []],
+  ['@.status && @.status != "cancelled"', []],
+  ['!(!@.status || @.status == "cancelled")', []],
+  ['@.status != "cancelled" && @.status.code == 1', []],
+  ['@ != null', []],
+])('%s passes items without %j', (condition, names) =>
+  expect(
+    compilePath(`$[?${condition}]`)
+      .absentFields()
+      .map(({ name }) => name),
+  ).toEqual(names),
+)
+
+it('needs no warning where a run holds the rows without the field', () => expect(warningsOf(CANCELLED)).toEqual([]))
+
+it.each([
+  ['version 1 pays', CANCELLED, { version: 1 }],
+  ['a Script lies in between', CANCELLED, { isScripted: true }],
+  ['the filter tests their parent', '$.batches[? (@.status != "cancelled")].rows[*]', {}],
+])('warns with a fix if %s', (_, path, options) => {
+  const warnings = warningsOf(path, options)
+  expect(warnings).toMatchObject([{ severity: 'warning', node: 'read', message: expect.stringContaining('without “status”') }])
+  const [fix] = warnings.flatMap(fixesOf)
+  const stricter = path.replace(/\? ?/, '?@.status && ')
+  expect(fix).toMatchObject({ node: 'read', path: 'path', value: stricter })
+  expect(warningsOf(stricter, options)).toEqual([])
+})
+
+it.each(['!@.cancelled', '@.kind == "bonus" || @.status != "cancelled"'])('does not rewrite %s, which may want such items', (condition) =>
+  expect(warningsOf(`$[?${condition}]`, { version: 1 }).map(fixesOf)).toEqual([[]]),
+)
+
+it('asks about a flag that all good rows lack, before a run holds them', () => {
+  const path = '$.payouts[?!@.cancelled]'
+  expect(warningsOf(path)).toMatchObject([{ choices: [{ node: 'pay', path: 'optionalFields', value: ['cancelled'] }] }])
+  expect(warningsOf(path, { pay: { optionalFields: ['cancelled'] } })).toEqual([])
+})
