@@ -5,8 +5,14 @@ import type { Run } from './runner'
 /** The writes and effects of a run, without messages and answers that report a failure. */
 export const resultsOf = ({ outputs }: Run): [string, Output][] => [...outputs].filter(([, { reportsFailure }]) => !reportsFailure)
 
+/** Whether `run` also writes or sends this. A list that pays only some of that run’s rows pays nothing wrong. */
+export function isOutputOf(run: Run, [node, { key, payments }]: [string, Output]): boolean {
+  const other = run.outputs.get(node)
+  return other?.key === key || (payments !== undefined && [...payments].every((payment) => other?.payments?.has(payment)))
+}
+
 /** Whether everything that `run` writes or sends is also written or sent by `other`. */
-export const isPartOf = (run: Run, other: Run): boolean => resultsOf(run).every(([node, { key }]) => other.outputs.get(node)?.key === key)
+export const isPartOf = (run: Run, other: Run): boolean => resultsOf(run).every((result) => isOutputOf(other, result))
 
 /** Whether two runs write and send exactly the same. */
 export const isEqual = (a: Run, b: Run): boolean => isPartOf(a, b) && isPartOf(b, a)

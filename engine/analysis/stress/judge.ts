@@ -1,6 +1,6 @@
 import { add, divide, type Exact, multiply, readDecimal, writeDecimal } from '../../../bricks/kit'
 import type { Case, Target } from './cases'
-import { isEqual, isInRange, isPartOf, resultsOf } from './compare'
+import { isEqual, isInRange, isOutputOf, isPartOf, resultsOf } from './compare'
 import { valueFields } from './defects/records'
 import { movedBodies } from './moves/levels'
 import { applyEdits } from './reply/layout'
@@ -99,7 +99,7 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
       const actual =
         corruption === 'down' ? await runWithout(target, down) : await run({ down: sourcesOf(down), bodies: testCase.bodies() })
       const results = resultsOf(actual)
-      const [node, output] = results.find(([id, { key }]) => clean.outputs.get(id)?.key !== key) ?? results[0] ?? []
+      const [node, output] = results.find((result) => !isOutputOf(clean, result)) ?? results[0] ?? []
       if (node === undefined || !output) return { kind: hasAllOutputs(actual) ? 'same' : 'refused' }
       const isStale = await usesOldData(actual, testCase)
       if (!isStale && (await isHonest(actual, testCase))) return { kind: 'same' }

@@ -7,6 +7,8 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 export interface Output {
   /** Equal for two runs exactly if they write or send the same. */
   key: string
+  /** For a list whose rows are paid independently: the id and calls of each row that is not held. */
+  payments?: ReadonlySet<string>
   /** The values at the brick’s inputs, formatted for display. */
   value: string
   /** True for an error answer, and for an effect on the branch that handles a failure, such as a message that a source is down. */
@@ -34,7 +36,18 @@ export function outputsOf({ content }: Bundle, catalogue: Catalogue, tail: TailR
     const shown = Object.entries(inputs).filter(([port]) => !isAnswer || step.inputs[port]?.node !== trigger)
     const value = describeValues(Object.fromEntries(shown))
     const reportsFailure = isAnswer ? tail.reportsFailure === true : isEffect && afterFailure.has(step.id)
-    outputs.set(step.id, { key: payload ?? value, value, reportsFailure })
+    // A list’s first report has only its first rows.
+    const payments = tail.lists
+      ?.get(step.id)
+      ?.rows.flatMap(({ key, calls, refusal }) =>
+        refusal ? [] : [key, ...calls.flatMap(({ to, value, data }) => [to, value, data])].join(),
+      )
+    outputs.set(step.id, {
+      key: payments?.toSorted().join() ?? payload ?? value,
+      value,
+      reportsFailure,
+      ...(payments && { payments: new Set(payments) }),
+    })
   }
   return outputs
 }

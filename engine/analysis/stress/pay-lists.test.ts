@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { compile } from '../../workflow/compile/compile'
+import { payListGraph, payListSettings } from '../../workflow/compile/safe-calls.fixture'
+import { isEqual, isPartOf } from './compare'
+import { createRunner } from './runner'
+import { catalogue, NOW_MS, stress } from './stress.fixture'
+
+const graph = payListGraph('https://books.example/payouts', { ...payListSettings(), maxItems: 1 }, 2)
+const rowsOf = (...amounts: unknown[]) => amounts.map((amount, at) => ({ id: `inv-${'ab'[at]}`, to: `0x${'a1'.repeat(20)}`, amount }))
+
+it('compares the payments of all of a list’s reports, without the rows that are held', async () => {
+  const { compiled } = compile(graph, catalogue)
+  if (!compiled) throw new Error('The graph does not compile.')
+  const runner = createRunner(graph, compiled, { catalogue, nowMs: NOW_MS, given: {} })
+  const run = (rows: object[]) => runner.run(async () => ({ status: 200, headers: {}, body: JSON.stringify(rows), receivedAtMs: NOW_MS }))
+  const clean = await run(rowsOf(5, 7))
+  const others = [await run(rowsOf('N/A', 7)), await run(rowsOf(5, 7000)), await run(rowsOf(5, 7).toReversed())]
+  expect(others.map((other) => (isEqual(other, clean) ? 'same' : isPartOf(other, clean) ? 'part' : 'wrong'))).toEqual([
+    'part',
+    'wrong',
+    'same',
+  ])
+})
+
+it('counts a held row as refused, and a wrong amount as reaching the chain', async () => {
+  const { reached } = await stress(graph, { 'books.example/payouts': rowsOf(5, 7) })
+  expect(new Set(reached.map(({ corruption }) => corruption))).toEqual(new Set(['× 1000', '÷ 1000']))
+})
