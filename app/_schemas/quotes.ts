@@ -93,6 +93,8 @@ export const chainCostSchema = z.object({
   symbol: z.string(),
   local: z.boolean(),
   writesPerRun: z.int(),
+  /** With a pay list: the items of one transaction. All amounts count one full transaction per run, because the list’s length is unknown. */
+  itemsPerWrite: z.int().exactOptional(),
   /** For a feed in a group, this is its share of a run in which all of the group’s feeds are due. */
   gasPerWrite: z.int(),
   gasPriceWei: weiText.nullable(),

@@ -181,6 +181,8 @@ export const deployTexts = {
   localCost: 'Paid with free test funds',
   noGas: 'Nothing: the workflow writes to no chain.',
   aMonth: 'per month at most',
+  longerList: (items: number) =>
+    `This counts one transaction per run. A list takes one for every ${items === 1 ? 'item' : `${items} items`} that it pays.`,
   firstWrite: 'First write',
   nextWrite: 'Each later write',
   gas: 'Gas',

@@ -69,6 +69,15 @@ test.each([
   expect(cost?.weiPerMonthAtLeast).toBeNull()
 })
 
+test('a list that can take several transactions states the items of one', () => {
+  const itemsOf = (version: number) => {
+    const { content } = bundleOf(payListGraph('https://api.example.com', undefined, version))
+    return costsOf({ ...writing, content, targets: [{ node: 'pay', chain: 'eip155:1', feed: null }] }, [chain('eip155:1', '1')])[0]
+      ?.itemsPerWrite
+  }
+  expect([itemsOf(1), itemsOf(2)]).toEqual([undefined, 16])
+})
+
 test('without a schedule there is no month, and without a price of gas no amount', () => {
   const content = bundleOf(feedGraph('https://api.example.com')).content
   const targets = [target('eip155:1', 'absent'), target('eip155:2', 'absent')]

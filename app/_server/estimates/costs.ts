@@ -1,6 +1,6 @@
 import type { ChainCost, ChainInfo, DeploymentTarget, FeedChoices } from '@/app/_schemas'
 import { DAY_MS } from '@/bricks/kit/time/day'
-import type { BundleContent, ChainTerms, DeploymentTerms } from '@/engine/core'
+import { type BundleContent, type ChainTerms, type DeploymentTerms, findBrick } from '@/engine/core'
 import {
   costWei,
   deliveryGasOf,
@@ -149,10 +149,15 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     ),
     ...groupRates.map((rate, at) => repeatWork(rate - (groupRates[at + 1] ?? 0), groupWorks(at + 1).values)),
   ])
+  const listSizes = targets.flatMap(({ node }) => {
+    const step = inputs.content.plan.steps.find((one) => one.id === node)
+    return (step && findBrick(catalogue, step.brick, step.version)?.data?.payList?.(step.config)?.rowsPerReport) ?? []
+  })
   return {
     chain: id,
     ...{ name, symbol, local, gasPriceWei, coinUsd, relayer },
     writesPerRun: targets.length,
+    ...(listSizes.length > 0 && { itemsPerWrite: Math.min(...listSizes) }),
     ...priceOf(write),
     gasPerFirstWrite: first.gas,
     weiPerFirstWrite: weiOf(first),

@@ -15,6 +15,7 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
   const isAnswer = settlements.map(({ answer }) => answer !== undefined)
   const labels = isAnswer.includes(false) ? { first: texts.firstWrite, next: texts.nextWrite } : answerTexts.cost
   const [only] = costs
+  const items = costs.find(({ itemsPerWrite }) => itemsPerWrite)?.itemsPerWrite
   const { costHint } = operators.some(({ isNamed }) => isNamed) ? operatorTexts : texts
   return (
     <SheetSection
@@ -38,6 +39,7 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
       {costs.some(({ group }) => group && group.feeds > 1) && (
         <p className="mt-2 text-2xs text-ink-3">{costs.length === 1 ? feedTexts.group.cost.most : feedTexts.group.cost.share}</p>
       )}
+      {items && <p className="mt-2 text-2xs text-ink-3">{texts.longerList(items)}</p>}
       {/* A consumer chooses its callback’s gas, so the estimate gives no maximum for answers. */}
       {isAnswer.includes(true) ? <p className="mt-2 text-2xs text-ink-3">{answerTexts.cost.callback}</p> : <MaxDailyCost costs={costs} />}
       {costs.map(

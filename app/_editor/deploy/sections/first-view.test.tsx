@@ -51,6 +51,13 @@ it('shows test funds on the local chain, and dollars elsewhere', () => {
   expect(textOf(costs(quoteOn({ local: false, coinUsd: '3000' })))).toContain('$3,000')
 })
 
+it('says that the cost of a pay list is that of one transaction per run', () => {
+  expect(textOf(costs(quoteOn({ coinUsd: null, itemsPerWrite: 16 })))).toContain(
+    'one transaction per run. A list takes one for every 16 items',
+  )
+  expect(textOf(costs(quoteOn({ coinUsd: null })))).not.toContain('one transaction per run')
+})
+
 it('states the requests a month of each chain and source, and those of one run where runs have no schedule', () => {
   const rpc = { chain: 'eip155:8453', name: 'Base', perRun: 20, perMonthAtLeast: 432_000, perMonthAtMost: 1_209_600 }
   const hosts = [
