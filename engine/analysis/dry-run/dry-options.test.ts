@@ -5,6 +5,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { type Graph, graphSchema } from '../../workflow/graph/graph'
+import { dryRunDeadlineMs } from './deadline'
 import { dryCommittee } from './dry-committee'
 import type { DryRunInput } from './dry-input'
 import type { DryOptions } from './dry-options'
@@ -229,4 +230,8 @@ describe('news of a dry run', () => {
       'write all ok': 1,
     })
   })
+})
+
+it('a dry run waits for its bricks’ time limit and 15 s, but not longer than a report is valid', () => {
+  expect([dryRunDeadlineMs(10_000), dryRunDeadlineMs(900_000), dryRunDeadlineMs(10_000, 20_000)]).toEqual([25_000, 600_000, 20_000])
 })

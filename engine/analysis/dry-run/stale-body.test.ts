@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { staleBody } from './stale-body'
+import { staleBody, staleChainBody } from './stale-body'
 
 const NOW = Date.UTC(2026, 10, 22, 12, 30, 5, 250)
 
@@ -28,4 +28,11 @@ it.each([
   '{"n":17953506051}',
 ])('leaves %s as it is', (body) => {
   expect(staleBody(body, NOW)).toBe(body)
+})
+
+it('moves a recent block and a recent round an hour back, and leaves other words alone', () => {
+  const seconds = Math.floor(NOW / 1000)
+  const word = (value: number) => value.toString(16).padStart(64, '0')
+  const bodies = (time: number) => [`{"timestamp":"0x${time.toString(16)}"}`, `{"result":"0x${word(3e8)}${word(time)}"}`]
+  expect(bodies(seconds).map((body) => staleChainBody(body, NOW))).toEqual(bodies(seconds - 3600))
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { modelMessages, readModelReply, wantsModel } from '.'
+import { judgeTrialReply, modelMessages, readModelReply, wantsModel } from '.'
 import { keepSupported } from './model'
 import { readSlots, tokenizeSentence } from './read'
 import { ADDRESS, draft } from './sentence.fixture'
@@ -57,4 +57,26 @@ describe('a model', () => {
     for (const text of ['eter price hourly', 'write eter on chain hourly'])
       expect(draft(text, {}, { pair: 'ETH/USD' })).toMatchObject({ graph: null, questions: [{ id: 'destination' }] })
   })
+})
+
+it.each([
+  ['ETH drops 5%', { threshold: 'falls 5%' }, true],
+  ['ETH drops 5%', { threshold: 'rises 5%' }, false],
+  ['ETH drops 5%', { threshold: 'falls by 5' }, false],
+  ['ETH rises wobbling 2000', { threshold: 'below 2000' }, false],
+  ['alert me when ETH wobbles co 10 min', { every: '10 min' }, true],
+  ['alert me when ETH wobbles co 10 min', { every: '10 h' }, false],
+])('whether “%s” supports %j', (text, filled, isSupported) => {
+  expect(keepSupported(filled, readSlots(tokenizeSentence(text)))).toEqual(isSupported ? filled : {})
+})
+
+it.each([
+  [{}, undefined],
+  [{ pair: 'ETH/USD' }, 'missed the pair'],
+  [{ threshold: 'above 12000' }, 'missed the threshold'],
+  [{ threshold: 'above 120000 or below 1' }, 'missed the threshold'],
+  [{ channel: 'slack' }, 'invented “channel: slack”'],
+])('a model’s trial reply with %j has the fault %s', (change, fault) => {
+  const reply = JSON.stringify({ pair: 'BTC/USD', threshold: 'above 120000', ...change })
+  expect(judgeTrialReply(reply)).toEqual(fault && expect.stringContaining(fault))
 })

@@ -6,7 +6,7 @@ import { eventsOf } from './events'
 import { findInTransaction } from './past'
 import { refetch } from './refetch'
 import { createLogSearch } from './search-logs'
-import { explainWatchMismatch, nameOf, sightingKey } from './sighting'
+import { explainWatchMismatch, nameInSource, nameOf, sightingKey, withSourceAddress } from './sighting'
 import { diagnoseSilentWatch } from './why-silent'
 
 const [A, B, ME, YOU] = ['a1', 'b2', 'c3', 'd4'].map((byte) => `0x${byte.repeat(20)}`)
@@ -111,4 +111,16 @@ it('offers a transaction’s events for a dry run, and names a listed event whos
   expect(sightings.map(({ log }) => log.address)).toEqual([A, B])
   const problem = await diagnoseSilentWatch(nodeOf(mined(transfer(A), nft(B))), watch, 1)
   expect(problem?.message).toContain('Transfer of 0xb2b2…b2b2 with 3 indexed fields')
+})
+
+it('an event keeps its name in its source, and finds its contract, when that source is no longer the first', () => {
+  const [alone, second] = [watchOf(), watchOf([{ contract: A, events: TOKEN }], { contract: B })]
+  const [[queued], [moved], [other]] = [
+    sightingsOf(alone, mined(transfer(A))),
+    ...[A, B].map((at) => sightingsOf(second, mined(transfer(at)))),
+  ]
+  expect(nameInSource(second, moved)).toBe(nameInSource(alone, queued))
+  expect(nameInSource(second, other)).not.toBe(nameInSource(alone, queued))
+  expect(withSourceAddress(second, queued, sightingKey(second, moved)).log.address).toBe(A)
+  expect(withSourceAddress(second, queued, 'another key')).toBe(queued)
 })

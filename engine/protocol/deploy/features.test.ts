@@ -14,3 +14,13 @@ test.each([
 ])('the terms %j with the gas per feed %s need the format %i and list %j', (terms, gasPerFeed, format, features) => {
   expect(evidenceNeedsOf(terms, { targets: { write: [{ gasPerFeed }] } })).toEqual({ format, features })
 })
+
+test.each([
+  [{}, { isLatePayday: true }, 'late-paydays'],
+  [{}, { declaresUnpaid: true }, 'unpaid-calls'],
+  [{}, { hasPayList: true }, 'pay-lists'],
+  [{}, { hasPersonalSignature: true }, 'personal-signatures'],
+  [{ carriesState: true }, {}, 'carried-state'],
+])('the terms %j and a run with %j need %s', (terms, run, feature) => {
+  expect(evidenceNeedsOf([terms], { targets: {}, ...run })).toEqual({ format: 8, features: [feature] })
+})

@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest'
 import { foundersSchema, startsRun } from './act'
 import { listLostSettings } from './after-recovery'
+import { changesMoreThanOwner, keptTermsOf } from './approvers/check-replacement'
 import { deployedName } from './deployed-name'
-import { harmOf } from './harm'
+import { harmOf, withoutConfirmed } from './harm'
 import { actMessage } from './message'
 import { addressOf } from './owner-key'
 import { sampleAct } from './sample-act.fixture'
-import { committeePolicyOf, generationOf, quorumOfTerms, termsHash, termsNonceOf } from './terms'
+import {
+  committeePolicyOf,
+  dropsSimulatedState,
+  generationOf,
+  lastingTermsOf,
+  mayCarryState,
+  quorumOfTerms,
+  termsHash,
+  termsNonceOf,
+} from './terms'
 
 const first = sampleAct()
 const second = { ...first, terms: { ...first.terms, chains: {} } }
@@ -98,4 +108,48 @@ test('the remedy for missing chain terms names the target chains, if there are a
   expect(withTargets(first.terms.targets)).toThrow(
     expect.objectContaining({ remedy: 'Give it a controller for eip155:1287, eip155:84532.' }),
   )
+})
+
+const simulated = first.terms
+const operated = { ...simulated, committee: { operators: [] } }
+const carried = { ...operated, carriesState: true }
+
+test('state is dropped only by a change to operators who do not carry it', () => {
+  expect([operated, carried, simulated].map((next) => dropsSimulatedState(simulated, next))).toEqual([true, false, false])
+  expect(dropsSimulatedState(operated, operated)).toBe(false)
+})
+
+test.each([
+  ['a new deployment', undefined, [false, false, false]],
+  ['simulated workers', simulated, [true, true, false]],
+  ['operators who were to take it over', carried, [true, true, false]],
+  ['other operators', operated, [false, true, false]],
+])('whether a client offers to carry the state of %s, if it is kept, rewound or emptied', (_, running, offers) => {
+  expect(['keep', 'newest', 'empty'].map((rewind) => mayCarryState(running, rewind))).toEqual(offers)
+})
+
+test('neither the next version nor a new owner inherits a term that applies once', () => {
+  const running = { ...carried, stateFrom: 3 }
+  expect(lastingTermsOf(running)).toEqual(operated)
+  expect(keptTermsOf(running)).toBe(keptTermsOf(operated))
+  const replacing = (terms) => changesMoreThanOwner({ action: 'upgrade', keyChange: { formerOwner: first.owner }, terms }, running)
+  expect([{ ...operated, stakePha: 1 }, carried].map(replacing)).toEqual([false, true])
+})
+
+test('the signed text of a retry shows a payday and a declaration, which only a call can have', () => {
+  const { terms: _, ...common } = first
+  const id = `0x${'ab'.repeat(32)}`
+  const retry = { ...common, action: 'retry', text: { version: 2, name: 'Rent', address: addressOf(first.owner) }, deployment: id, run: id }
+  expect(actMessage({ ...retry, slot: -1, paydayMs: 0 })).toMatch(/pay a missed payday\n.*\nPayday: 1970-01-01T00:00:00\.000Z\n/)
+  expect(actMessage({ ...retry, slot: 0, unpaid: true })).toContain('I declare that this call was not made')
+  expect(actMessage({ ...retry, slot: 0 })).not.toMatch(/declare|payday/i)
+  expect(() => actMessage({ ...retry, slot: -1, unpaid: true })).toThrow('Only a call')
+})
+
+test('a wrong name, a range and a consumer’s problem harm data, and only a quoted name’s warning is not repeated', () => {
+  const codes = ['feed_name_differs', 'range_stops_feed', 'consumer_decimals', 'consumer_age', 'consumer_hold']
+  expect(new Set(codes.map(harmOf))).toEqual(new Set(['data']))
+  const [name, range] = codes.map((code) => ({ code }))
+  expect(withoutConfirmed([name, range], [name, range])).toEqual([range])
+  expect(withoutConfirmed([name], [range])).toEqual([name])
 })

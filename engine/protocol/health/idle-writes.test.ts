@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
+import { ALWAYS_OPEN } from '../../../bricks/kit/hours/schedule'
 import { catalogue } from '../../analysis/stress/stress.fixture'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { marketsGraph } from '../agree/markets.fixture'
 import { healthOf } from './health-of'
-import { plannedWritesOf } from './idle-writes'
+import { plannedWritesOf, postponeWhileIdle } from './idle-writes'
+import { owedWritesOf } from './missing-writes'
 
 /** A day and a time of November 2026 in UTC. The 20th is a Friday, and the stock trades from 14:30 to 21:00. */
 const at = (time) => Date.parse(`2026-11-${time}Z`)
@@ -35,4 +37,21 @@ it.each([
   const { problem, availability } = healthOf(facts, at(now))
   expect(problem?.cause).toBe(cause)
   expect(availability).toMatchObject([{ state, opensAtMs: state === 'closed' ? at('23T14:30') : null }])
+})
+
+it.each([
+  [9, 10],
+  [10, 1],
+])('an announced value that is idle in hour %i, and may wait for 9 hours, is due in hour %i', (idle, due) => {
+  const hour = 3_600_000
+  const availability = { schedule: ALWAYS_OPEN, warmUpMs: 0, hasCondition: false, announcedWaitMs: 9 * hour }
+  expect(postponeWhileIdle(hour, availability, { nextDue: every(hour), lastIdleMs: idle * hour, nowMs: idle * hour })).toBe(due * hour)
+})
+
+it('a further report of a pay list is owed by its step’s call, and never by a feed', () => {
+  const targets = [
+    { node: 'feed', slot: 0, feed: 'ETH / USD' },
+    { node: 'pay', slot: 256, feed: null },
+  ]
+  expect(owedWritesOf([{ slot: 2 }, { slot: 258 }], targets)).toMatchObject([{ slot: 256, target: { node: 'pay' } }])
 })

@@ -5,10 +5,11 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphOf, SAFE, TOKEN, VAULT } from '../../workflow/compile/safe-calls.fixture'
+import { retriesEvent } from '../chain-watch/event-retry'
 import { runIdOf } from '../observe/witness'
 import { explainInvalidTrigger, triggerOf } from '../schedule/due'
-import { explainInvalidLateRun } from './late-run'
-import { hasDatedFeed, owedWritesOf, paydayKeysOf } from './owed-writes'
+import { explainInvalidLateRun, paydayOfItem, paysPayday } from './late-run'
+import { hasDatedFeed, hasTimeCondition, owedWritesOf, paydayKeysOf } from './owed-writes'
 
 const catalogue = catalogueOf(bricks)
 const PAYDAY = '2027-03-01T00:00:00.000Z'
@@ -80,4 +81,30 @@ test('members accept only the late run of the payday that the owner has named, a
   expect(explainInvalidTrigger(trigger, { ...run, dueMs: paydayMs, triggerKey: 'act:1', act: { act: { nonce: 1 } } })).toContain(
     'only its schedule',
   )
+})
+
+test('a retry pays a payday or repeats an event, but never both', () => {
+  const acts = [{ paydayMs: 0 }, {}].map((change) => ({ action: 'retry', slot: -1, ...change }))
+  expect([acts.map(paysPayday), acts.map(retriesEvent)]).toEqual([
+    [true, false],
+    [false, true],
+  ])
+  expect(['payday/7', 'fence', null].map(paydayOfItem)).toEqual([7, undefined, undefined])
+})
+
+test('a declared payment is owed even behind a condition, in the first slot of its step', () => {
+  const content = contentOf({ owedEachTime: true }, { count }, ['start.run > count.run', 'count.reached > pay.run'])
+  const second = { ...content, settlements: content.settlements.map((point) => ({ ...point, slot: 1 })) }
+  expect(owedWritesOf(second, catalogue)).toMatchObject([{ slot: 256, isDeclared: true }])
+  expect(owedWritesOf(contentOf(), catalogue)).toMatchObject([{ slot: 0, isDeclared: false }])
+})
+
+test('only a condition on the scheduled time that comes before the writes counts as one', () => {
+  const content = contentOf({}, { id }, TIME_AS_ID)
+  const after = (node: string, port: string) => {
+    const steps = [...content.plan.steps, { id: 'when', kind: 'flow', inputs: { left: { node, port } } }]
+    return hasTimeCondition({ ...content, plan: { steps } }, catalogue)
+  }
+  expect([after('id', 'value'), after('start', 'run'), after('pay', 'delivered')]).toEqual([true, false, false])
+  expect(hasTimeCondition(content, catalogue)).toBe(false)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fundsOf, lowBalanceOf, proposeBudget, RESERVE_FACTOR, usualUpdateOf } from './funding'
+import { describeSpending, formatDaysLeft, fundsOf, lowBalanceOf, proposeBudget, RESERVE_FACTOR, usualUpdateOf } from './funding'
 import { FEED_DELIVERY_GAS } from './gas'
 import { FUNDED_UPDATES } from './setup-work'
 
@@ -27,4 +27,37 @@ test('a top-up says so if it lasts longer or rests on an assumption, and free ga
   expect(fundsOf({ ...relayer, perDay: updateFee, isKnown: false }).howToFund).toContain('about 150 days, or less if')
   expect(fundsOf(relayer)).toMatchObject({ daysLeft: 0, howToFund: expect.stringContaining('30 days with one feed update an hour') })
   expect(fundsOf({ ...relayer, updateFee: 0n })).toMatchObject({ toSend: null, daysLeft: Number.POSITIVE_INFINITY })
+})
+
+const fundsWith = (change) => fundsOf({ ...relayer, token: { symbol: 'ETH', decimals: 0 }, updateFee: 1n, reserve: 100n, ...change })
+
+test('a balance is low below 50 updates and the reserve, or 20 updates on a Substrate chain', () => {
+  expect([149n, 150n].map((balance) => fundsWith({ balance }).isLow)).toEqual([true, false])
+  expect(fundsWith({ chain: `polkadot:${'ab'.repeat(16)}` }).lowBalance).toBe(120n)
+})
+
+test('the reserve pays for no day, and a top-up only adds what is missing for 30 days', () => {
+  const fundsAt = (balance: bigint) => fundsWith({ balance, perDay: 100n })
+  expect(fundsAt(50n).daysLeft).toBe(0)
+  expect(fundsAt(650n)).toMatchObject({
+    daysLeft: 5.5,
+    target: 3_100n,
+    toSend: '2500',
+    howToFund: expect.stringContaining('about 30 days.'),
+  })
+  expect(fundsAt(3_100n).toSend).toBeNull()
+})
+
+test('a duration is rounded down, and is only stated if something is spent', () => {
+  expect([0.9, 1, 2, 2.9, 365, 366].map(formatDaysLeft)).toEqual([
+    'less than a day',
+    '1 day',
+    '2 days',
+    '2 days',
+    '365 days',
+    'more than a year',
+  ])
+  expect(describeSpending(fundsWith({}))).toBeUndefined()
+  expect(describeSpending(fundsWith({ perDay: 1n, balance: 103n }))).toMatch(/lasts 3 days\.$/)
+  expect(describeSpending(fundsWith({ perDay: 1n, isKnown: false }))).toContain('not known yet')
 })

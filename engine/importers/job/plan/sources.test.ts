@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { bricksOf, configOf, drafted, tried } from '../try-job.fixture'
+import { areSources, medianOfSources } from './sources'
 
 const HOSTS = ['a', 'b', 'c'].map((name) => `https://api.${name}.example/gold`)
 const feedOf = (path: string, urls = HOSTS) => ({
@@ -39,4 +40,32 @@ it('lists a known exchange beside other URLs', () => {
   const kraken = feedOf('$.result.XETHZUSD.c[0]', ['https://api.kraken.com/0/public/Ticker?pair=XETHZUSD'])
   const draft = drafted({ jobs: [...kraken.jobs, ...feedOf('$.data.price').jobs] })
   expect(configOf(draft, 'sources')).toMatchObject({ pair: 'ETH/USD', sources: [{ kind: 'market', exchange: 'kraken' }, {}, {}, {}] })
+})
+
+const field = (url: string, path = '$.price') => ({ parts: new Set(), selected: { of: { request: { url } }, path } })
+const market = (exchange: string, change = {}) => ({
+  ...field(`https://${exchange}.example`),
+  selected: { of: { draw: exchange }, path: '$.last' },
+  ticker: { exchange, base: 'ETH', quote: 'USD', side: 'last', ...change },
+})
+
+it.each([
+  ['two providers', [field(HOSTS[0]), field(HOSTS[1])], true, true],
+  ['two paths of one provider', [field(HOSTS[0]), field(`${HOSTS[0]}/v2`)], true, false],
+  ['two fields of one response', [field(HOSTS[0]), field(HOSTS[0], '$.ask')], false, false],
+  ['two coins', [market('kraken'), market('coinbase', { base: 'BTC' })], false, false],
+  ['a constant', [field(HOSTS[0]), field(HOSTS[1]), { literal: '1' }], false, false],
+  ['a computed value', [field(HOSTS[0]), {}], true, false],
+])('whether a median and a mean of %s have sources to compare', (_, terms, inMedian, inMean) => {
+  expect([areSources('median', terms), areSources('mean', terms)]).toEqual([inMedian, inMean])
+})
+
+it.each([
+  ['another exchange', market('coinbase'), true],
+  ['the same exchange', market('kraken'), false],
+  ['another pair', market('coinbase', { quote: 'EUR' }), false],
+  ['a bid', market('coinbase', { side: 'bid' }), false],
+  ['the rows of a list', field(HOSTS[0], '$.rows[*].price'), false],
+])('whether Sources can read a market together with %s', (_, other, canRead) => {
+  expect(medianOfSources([market('kraken'), other], 2) !== undefined).toBe(canRead)
 })

@@ -101,3 +101,9 @@ describe('sources that are contracts', () => {
     expect(summary).toMatch(/kraken.com, which gives ETH\/USD, can move it alone.* A and B share each worker’s RPC node for Ethereum/)
   })
 })
+
+test('the consumer is an item only if it is named and there is a feed', () => {
+  const [consumer, feeds] = [{ kind: 'aave' }, [{ description: 'ETH / USD', decimals: 18, generation: 2, fallGuards: [] }]]
+  const stateOf = (change) => checklistOf({ ...ready, ...change }, []).find(({ id }) => id === 'consumer')?.state
+  expect([{ consumer, feeds }, { feeds }, { consumer, feeds: [] }].map(stateOf)).toEqual(['open', undefined, undefined])
+})

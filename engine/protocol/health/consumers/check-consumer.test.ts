@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { type ConsumedFeed, listConsumerFindings } from './check-consumer'
+import { type ConsumedFeed, checkConsumer, listConsumerFindings } from './check-consumer'
 import { type Consumer, consumerSchema } from './consumer'
-import { describeMove, describeStop } from './effects'
+import { describeMove, describeOldValue, describeStop, formatAgeLimit, listConsumerNotes } from './effects'
 import { CONSUMER_KINDS } from './table'
 
 const HOUR_MS = 3_600_000
@@ -54,4 +54,47 @@ test.each([
   { kind: 'compound', decimals: 18 },
 ])('%j is refused, because the protocol cannot be set up that way', (consumer) => {
   expect(consumerSchema.safeParse(consumer).success).toBe(false)
+})
+
+test('a feed suits a contract that has its decimals and reads a history that it keeps', () => {
+  expect(messagesOf({ kind: 'own', decimals: 8, readsHistory: true }, { keepsAll: true })).toBe('')
+})
+
+test('a closure’s length does not change the key of its finding, but a slower write does', () => {
+  const findingOf = (change) => listConsumerFindings({ kind: 'liquity-v1' }, [{ ...feed, ...change }])[0]
+  expect(findingOf(ages(4, 49)).key).toBe(findingOf(ages(4, 73)).key)
+  expect(findingOf(ages(5)).key).not.toBe(findingOf(ages(6)).key)
+  expect(findingOf(ages(5, 49)).message).toContain('after a slow write')
+})
+
+test('the checklist names the age limit of the slowest feed, if the consumer has one', () => {
+  const feeds = [feed, { ...feed, ...ages(2, 49) }]
+  expect(checkConsumer({ kind: 'euler' }, feeds).done).toMatch(/at least 49\sh\.$/)
+  expect(checkConsumer({ kind: 'aave' }, feeds).done).toBe('Aave v3 can read the feeds.')
+})
+
+test('an age limit is rounded up', () => {
+  expect([1_001, 120_001, HOUR_MS, HOUR_MS + 1].map((ms) => formatAgeLimit(ms).replaceAll('\u00a0', ''))).toEqual([
+    '2s',
+    '3min',
+    '1h',
+    '1h 1min',
+  ])
+})
+
+test('advice follows the owner’s age limit, and the rounds that the consumer reads', () => {
+  expect(describeOldValue({ kind: 'euler' })).toMatch(/at most 72\sh old/)
+  expect(describeOldValue({ kind: 'euler', maxAgeMs: 72 * HOUR_MS })).toMatch(/is 72\sh old/)
+  expect(describeMove({ kind: 'euler', maxAgeMs: 48 * HOUR_MS })).toContain('too long')
+  expect(describeMove({ kind: 'morpho' })).toContain('uses the old value all that time')
+  expect(listConsumerNotes({ kind: 'liquity-v1' })[2]).toContain('first 2 writes')
+})
+
+test.each([
+  [{ kind: 'euler', maxAgeMs: 72 * HOUR_MS }, true],
+  [{ kind: 'own', decimals: 0, readsHistory: true, maxAgeMs: 1 }, true],
+  [{ kind: 'morpho', readsHistory: true }, false],
+  [{ kind: 'morpho', decimals: 0 }, false],
+])('whether %j is a valid consumer', (consumer, isValid) => {
+  expect(consumerSchema.safeParse(consumer).success).toBe(isValid)
 })

@@ -10,6 +10,7 @@ import { availabilityOf } from '../../evaluate/availability'
 import { tailProgram } from '../../evaluate/bundle-programs'
 import { evaluate } from '../../evaluate/evaluate'
 import { triggerOf } from '../../schedule/due'
+import { isMaxSkipUpperLimit } from '../write-schedule'
 import { closedGapsOf, quietIntervalsOf, writeGapsOf } from './write-gap'
 
 const catalogue = catalogueOf(bricks)
@@ -98,4 +99,12 @@ it.each([
   [HOUR, 6 * HOUR],
 ])('with a run every 6 h, a heartbeat of %d ms costs a write every %d ms', (heartbeatMs, intervalMs) => {
   expect(quietIntervalsOf(contentOf(at('0 */6 * * *'), heartbeatMs), catalogue, nowMs)('coin-feed')).toBe(intervalMs)
+})
+
+it('only a new Deviation’s heartbeat is an upper limit, and only the shortest heartbeat decides', () => {
+  const isUpperLimit = (oldMs: number) => {
+    const graph = marketsGraph(['coin', 'stock'], { 'stock-gate': ['deviation', { heartbeatMs: oldMs }, 2] })
+    return isMaxSkipUpperLimit(bundleOf(graph).content, catalogue)
+  }
+  expect([2 * HOUR, HOUR / 2].map(isUpperLimit)).toEqual([true, false])
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
-import { spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
+import { RATE_LIMITED_CODE, spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import type { BundleStep } from '../../../workflow/bundle/bundle'
 import { makeBundle } from '../../../workflow/bundle/make-bundle'
@@ -9,7 +9,7 @@ import { compile } from '../../../workflow/compile/compile'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { goldGraph, SHAPES } from './gold.fixture'
 import { advanceStreaks, findLostSources, type SourceStreak } from './lost-sources'
-import { listSources, sourceStepsOf } from './source-plan'
+import { listSources, readsChain, sourceStepsOf } from './source-plan'
 import { sourceResultsOf, sourcesToBlame } from './source-results'
 import { type ObservationDigest, type StepDigest, samplesOf } from './source-samples'
 import { sourceStatisticsOf } from './source-statistics'
@@ -171,4 +171,48 @@ test('sources that are apart degrade a deployment at once and as one, until they
   expect(run(observe([]))).toEqual([])
   expect(run(apart)).toMatchObject([{ node: 'gold', code: 'sources_apart' }])
   expect([1, 2, 3].map(() => run(observe([])).length)).toEqual([1, 1, 0])
+})
+
+test('a run without a value does not show that sources are close again', () => {
+  const { observe, follow } = planOf('sources')
+  const run = follow(DAY_MS)
+  run(observe([], { gold: { notes: { [spreadKeyOf()]: 'sources_apart' } } }))
+  const blocked = observe([], { agree: { state: 'skipped' } })
+  expect([1, 2, 3].map(() => run(blocked).length)).toEqual([1, 1, 1])
+})
+
+describe('a rate above its limit', () => {
+  const step = { node: 'rate', readsChain: true, listed: [{ id: 'vault', name: 'Vault', chain: 'eip155:1' }] }
+  const advanced = (source, streaks, change) =>
+    advanceStreaks(streaks, {
+      id: 'run',
+      atMs: 1,
+      bundleId: 'first',
+      results: [{ source, state: 'failed', code: RATE_LIMITED_CODE, ...change }],
+    })
+
+  test('is reported at once, also as the only source, unless the run failed', () => {
+    const [vault] = listSources([step])
+    const streaks = advanced(vault, [], {})
+    expect(findLostSources([vault], streaks)).toMatchObject([{ lost: { code: RATE_LIMITED_CODE }, isEnding: false }])
+    expect(findLostSources([vault], advanced(vault, streaks, { state: 'ok', code: null }))).toMatchObject([{ isEnding: true }])
+    expect(advanced(vault, [], { isBlocked: true })).toEqual([])
+  })
+
+  test('still counts as a source, of which its group needs its own number', () => {
+    const listed = [
+      { ...step.listed[0], minSources: 1 },
+      { id: 'api', name: 'API' },
+    ]
+    const sources = listSources([{ ...step, listed, minSources: 2 }])
+    expect(findLostSources(sources, advanced(sources[0], [], {}))[0].lost.counts).toEqual({ left: 2, total: 2, needed: 1 })
+    expect(sources.map(readsChain)).toEqual([true, false])
+  })
+})
+
+test('a fetched source is undated until a later brick checks its age', () => {
+  const fetch = planOf('list').content.plan.steps.filter(({ id }) => id === 'fetch0')
+  const age = { id: 'age', brick: 'max-age', version: 1, part: 'head', config: {}, inputs: { value: { node: 'fetch0', port: 'body' } } }
+  const found = [fetch, [...fetch, age]].flatMap((steps) => listSources(sourceStepsOf({ plan: { steps } }, catalogue)))
+  expect(found.map(({ isUndated }) => isUndated)).toEqual([true, false])
 })

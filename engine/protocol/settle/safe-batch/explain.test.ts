@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { testSafeAddress } from '../../../contracts/sample-addresses'
 import { decodeRevert } from '../revert'
-import { explainBatchRevert } from './explain'
+import { explainBatchRevert, explainRowRevert } from './explain'
 
 const [safe, token, key] = [pad('0x5a', { size: 20 }), pad('0x70', { size: 20 }), pad('0x07')]
 // The first listed call is left out of this item, as a payment of 0 is.
@@ -51,4 +51,23 @@ test.each([
 test('an item of a pruned run is named by its key, and a revert without data names none', () => {
   expect(explain(revertOf('NoCode', 0n, 0n), { ids: new Map() }).message).toContain(`the item with the key ${key}`)
   expect(explain(decodeRevert(null)).message).toMatch(/^The calls failed, .* without a reason\.$/)
+})
+
+const sending = (...values: bigint[]) => values.map((value) => ({ key, calls: [{ rule: 0n, to: token, value, data: '0x' }] }))
+
+test('a row is blamed for its own call, but not for a fault of the whole job', () => {
+  const blame = (revert) => explainRowRevert(revert, [...sending(1n), ...batch.items], { ...account, safe })
+  for (const revert of [revertOf('TokenRefused', 1n, 0n), revertOf('SafeRefused', 1n, 0n, text('guard'))])
+    expect(blame(revert)).toMatchObject({ at: 1, refusal: { message: expect.stringMatching(/^Call 2 \(transfer\)/) } })
+  for (const revert of [revertOf('NotGranted'), revertOf('NoCode', 1n, 0n), revertOf('SafeRefused', 1n, 0n, text('GS104'))])
+    expect(blame(revert)).toBeUndefined()
+})
+
+test.each([
+  [0n, 'needs at least 0.3 ETH more'],
+  [1n, 'needs 0.3 ETH more'],
+])('a Safe that cannot cover item %i of two %s', (item, remedy) => {
+  const known = { ...names, account: { ...account, chain: 'eip155:1', allowances: [{ asset: zeroAddress, decimals: 1 }] } }
+  const revert = revertOf('ShortOfFunds', item, 0n, zeroAddress, 5n, 2n)
+  expect(explainBatchRevert(revert, { ...batch, items: sending(5n, 5n) }, known, 'Ethereum').remedy).toContain(remedy)
 })

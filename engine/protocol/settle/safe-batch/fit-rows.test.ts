@@ -1,8 +1,8 @@
 import fc from 'fast-check'
-import { toHex, zeroAddress } from 'viem'
+import { concatHex, pad, toHex, zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { splitList } from '../../agree/due-rows'
-import { fitRows } from './fit-rows'
+import { costOf, fitRows, spend } from './fit-rows'
 
 const refusal = { code: 'safe_call_failed', message: 'It is blocked.', remedy: '' }
 const rowOf = (value: bigint, index: number) => ({
@@ -62,4 +62,39 @@ test('each row that lacks funds names what all of them lack, after smaller rows 
     free: new Set(),
   })
   expect(held.map(({ refusal }) => refusal.remedy)).toEqual(Array(2).fill(expect.stringMatching(/^The Safe needs 0.6 ETH more/)))
+})
+
+const fitInto = (rows, budget, free = []) =>
+  fitRows(rows, {
+    rowsPerReport: 9,
+    budgets: [{ asset: zeroAddress, decimals: 0, ...budget }],
+    simulate: async () => undefined,
+    free: new Set(free),
+  })
+
+test('an approval uses a token’s allowance but not its balance, and other tokens and coins use neither', () => {
+  const asset = pad('0x0a', { size: 20 })
+  const call = (to, selector, amount) => ({ to, value: 100n, data: concatHex([selector, pad('0x01'), toHex(amount, { size: 32 })]) })
+  const calls = [
+    call(asset, '0xa9059cbb', 1),
+    call(asset, '0x095ea7b3', 2),
+    call(zeroAddress, '0xa9059cbb', 4),
+    call(asset, '0x12345678', 8),
+  ]
+  expect(['allowance', 'balance'].map((kind) => costOf({ kind, asset }, calls))).toEqual([3n, 1n])
+  expect(spend([{ kind: 'allowance', asset, left: 2n }], calls)).toMatchObject([{ left: 0n }])
+})
+
+test('a row whose key is used costs nothing, and the last unit of a budget can be spent', async () => {
+  const rows = [5n, 5n, 1n].map(rowOf)
+  expect(positionsOf((await fitInto(rows, { kind: 'allowance', left: 5n }, [rows[0].key])).due)).toEqual([0, 1])
+})
+
+test.each([
+  [{ to: 5n, periodS: 86_400 }, /^Wait until the allowance refills/],
+  [{ to: 4n, periodS: 86_400 }, /^No refill covers it/],
+  [undefined, /^No refill covers it/],
+])('a row of 5 is told to wait only for a refill that covers it (%#)', async (refill, remedy) => {
+  const { held } = await fitInto([rowOf(5n, 0)], { kind: 'allowance', left: 1n, refill })
+  expect(held).toMatchObject([{ refusal: { code: 'safe_over_allowance', remedy: expect.stringMatching(remedy) } }])
 })

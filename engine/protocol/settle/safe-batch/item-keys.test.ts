@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { keccak256, pad, toHex, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
-import { faultKeysOf, itemKeysOf } from './item-keys'
+import { hashCalls } from './batch'
+import { faultKeysOf, itemKeysOf, jobKeyOf, parseRowKey, paydayWorkOf, rowKeyOf } from './item-keys'
 
 const to = pad('0xa1', { size: 20 })
 const itemOf = (id: number, value = 1n) => ({ key: id === 0 ? zeroHash : keccak256(toHex(id)), calls: [{ to, value, data: '0x' }] })
@@ -52,4 +53,22 @@ test('a list that could not be encoded is replaced only by one with all its ids,
   expect([replacedBy([1, 2], [2, 3]), replacedBy([1], []), replacedBy([1, undefined], [1])]).toEqual([[], [], []])
   expect([replacedBy([1, undefined], [1, undefined]), replacedBy(long, long)]).toEqual([[true], [true]])
   expect(faultKeysOf('job', keysOf(long), true, []).key.length).toBeLessThan(1100)
+})
+
+const account = { chain: 'eip155:1', safe: to, job: pad('0x01') }
+
+test('a row’s item is closed only by a known payment of its id, and of its calls if it names them', () => {
+  const [paid, unpaid] = [itemOf(1), itemOf(2)]
+  const keyOf = ({ key }, like?) => rowKeyOf(jobKeyOf(account), key, like && hashCalls(like.calls))
+  const keys = [keyOf(paid), keyOf(paid, paid), keyOf(paid, itemOf(1, 2n)), keyOf(unpaid)]
+  expect(itemKeysOf(ended([paid, unpaid], { open: [1] }), keys).supersedes).toEqual(keys.slice(0, 2))
+  expect(itemKeysOf(ended([paid, unpaid]), keys).supersedes).toEqual([])
+  expect([keys[1], 'safe/a/row/b'].map(parseRowKey)).toEqual([{ key: paid.key, variant: hashCalls(paid.calls) }, undefined])
+})
+
+test('paydays share their work only if every payment has the same job and ids', () => {
+  const payment = { account, keys: [pad('0x07')] }
+  const others = [{ ...payment }, { account, keys: [pad('0x08')] }, { ...payment, account: { ...account, job: pad('0x02') } }]
+  expect(others.map((other) => paydayWorkOf([other]) === paydayWorkOf([payment]))).toEqual([true, false, false])
+  expect(paydayWorkOf([payment, { account, keys: undefined }])).toBeNull()
 })
