@@ -64,3 +64,8 @@ describe('the feed', () => {
     })
   })
 })
+
+it.each(['3000.25', '-0.5'])('reports the value %s that its call writes', (amount) => {
+  const results = feedWrite.settle?.results?.(feedWrite.config.parse({ decimals: 6 }), call(amount, 6)?.data)
+  expect(results).toEqual([{ kind: 'value', amount }])
+})

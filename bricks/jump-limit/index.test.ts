@@ -3,6 +3,7 @@ import type { Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import jumpLimit from '.'
 import { heldValue, quietRange } from './decide'
+import { expectedRange } from './expected-range'
 import { afterWrite } from './state'
 
 const HOUR_MS = 3_600_000
@@ -141,4 +142,42 @@ it.each(['0', '-1'])('refuses a released price of %s, and does not follow a feed
   await expect(run).rejects.toMatchObject({ code: 'out_of_bounds' })
   const { reasons } = await runBrick(jumpLimit, { config: PRICE, inputs: { value: '1' }, settled: [{ amount: value, updatedAtMs: 1 }] })
   expect(reasons).toEqual(['Held: 1 is outside the expected range of 16 to 400'])
+})
+
+it.each([
+  ['a proposed range follows a rise, and keeps room for a return', PROPOSED, '600', undefined, ['40', '3000']],
+  ['it leaves no more room than it had', PROPOSED, '15', undefined, ['3', '225']],
+  ['a narrow one gets a narrow margin', { ...PROPOSED, expectedMax: '20' }, '40', undefined, ['16', '50']],
+  ['one without a max only widens', { ...PROPOSED, expectedMax: '' }, '12', undefined, ['6', '']],
+  ['one that can be negative only widens', { ...SIGNED, proposed: true }, '-60', undefined, ['-160', '50']],
+  ['a moved range stays while it is proposed', PROPOSED, '12', { min: '2.4', max: '180' }, ['2.4', '180']],
+  ['it includes the configured range again once that is the owner’s', PRICE, '12', { min: '2.4', max: '180' }, ['6', '400']],
+  ['it is dropped for another max', { ...PROPOSED, expectedMax: '500' }, '80', { min: '2.4', max: '180' }, ['16', '500']],
+])('%s', (_, config, amount, to, expected) => {
+  const { range } = expectedRange(config, { reference: { amount, timeMs: 1 }, moved: to && { from: { min: '16', max: '400' }, to } })
+  expect([range.min, range.max].map(Number)).toEqual(expected.map(Number))
+})
+
+it.each([
+  ['1100', '1100'],
+  ['1101', undefined],
+])('without a max jump, accepting 1000 lets a value within a tenth pass: %s', async (value, written) => {
+  const config = { ...PRICE, acceptedValue: '1000', acceptedHold: '1970-01-01T01:00:00.000Z' }
+  expect((await play(['80', '5000', value], config)).written).toEqual(['80', undefined, written])
+})
+
+it('names the expected range of a hold only if the value is outside it', async () => {
+  const config = { ...PRICE, percent: '10' }
+  const [within, outside] = await Promise.all(
+    ['200', '500'].map(async (value) => heldValue(config, (await play(['80', value], config)).state)),
+  )
+  expect([within.expected, outside.expected]).toEqual([undefined, { min: '16', max: '400' }])
+  expect([outside.reference, outside.isFirst]).toEqual(['80', undefined])
+})
+
+it.each([
+  ['16', []],
+  ['0', [{ code: 'jump_limit_wide' }]],
+])('warns that every fall passes unless a min above zero stops it: %s', (expectedMin, issues) => {
+  expect(jumpLimit.check?.({ config: jumpLimit.config.parse({ percent: '100', expectedMin }), inputs: {} })).toMatchObject(issues)
 })

@@ -150,3 +150,57 @@ describe('a stablecoin’s dollar rate', () => {
     expect(v4.replaced.differs(v4.config.parse(config))).toContain('one ticker of Kraken')
   })
 })
+
+describe('independent sources', () => {
+  const configOf = (brick: Brick, hosts: string, minSources = 2, more = {}) => {
+    const custom = [...hosts].map((host, at) => ({ name: `s${at}`, url: `https://${host}.test/${at}` }))
+    return brick.config.parse({ pair: 'ETH/USD', sources: [], custom, minSources, ...more })
+  }
+  const v4 = priceOracle.earlier[3]
+
+  it('give their median while they are apart, with a note for health, which version 4 refuses', async () => {
+    const { http } = fakeHttp(({ url }) => ({ body: `{"price":1${url.at(-1)}0}`, receivedAtMs: nowMs }))
+    const notes: string[] = []
+    const run = (brick: Brick) => runBrick(brick, { config: configOf(brick, 'abc'), http, nowMs, note: (_, text) => notes.push(text) })
+    expect((await run(priceOracle)).outputs.price).toMatchObject({ amount: '110' })
+    expect(notes).toContain('sources_apart')
+    await expect(run(v4)).rejects.toMatchObject({ code: 'sources_disagree' })
+  })
+
+  it.each([
+    [5, 'abc', 3, true],
+    [5, 'abc', 2, false],
+    [5, 'abcd', 3, false],
+    [5, 'ab', 2, false],
+    [5, 'aab', 3, false],
+    [4, 'abc', 3, false],
+  ])('in version %i, the hosts %s with a minimum of %i get a warning that each is needed: %s', (version, hosts, minSources, isWarned) => {
+    const brick = version === 5 ? priceOracle : v4
+    const issues = brick.check({ config: configOf(brick, hosts, minSources), inputs: {} })
+    expect(issues.some(({ code }) => code === 'every_source_needed')).toBe(isWarned)
+  })
+
+  it.each([
+    ['ab', /^$/],
+    ['aa', /^$/],
+    ['abc', /^This version gives no price while .* depeg\.$/],
+    ['aab', /^This version counts several sources of one provider/],
+  ])('version 4 says how it differs with the hosts %s', (hosts, expected) => {
+    expect(v4.replaced.differs(configOf(v4, hosts)) ?? '').toMatch(expected)
+  })
+
+  it.each([
+    [{}, true],
+    [{ timePath: '$.time' }, false],
+    [{ maxAgeMs: 60_000 }, false],
+    [{ timePath: '$.time', ignoreTime: true }, true],
+  ])('one with %j is undated: %s', (settings, isUndated) => {
+    const config = configOf(priceOracle, '', 1, { custom: [{ name: 'a', url: 'https://a.test/', ...settings }] })
+    expect(priceOracle.source.endpoints(config)).toMatchObject([{ isUndated }])
+  })
+
+  it('do not include Binance.US beside Binance', () => {
+    const config = configOf(priceOracle, '', 1, { pair: 'ETH/USDT', sources: ['binance', 'binanceus', 'kraken'] })
+    expect(new Set(priceOracle.source.endpoints(config).map(({ provider }) => provider)).size).toBe(2)
+  })
+})

@@ -2,6 +2,9 @@ import { type Hex, zeroAddress } from 'viem'
 import { describe, expect, it } from 'vitest'
 import { type Brick, parseType, type Value } from '../kit'
 import brick from '.'
+import { columnSettings } from './confirmed-list'
+import { hashName } from './item-id'
+import { checkPayday } from './payday'
 import v1 from './v1'
 
 const address = (byte: string): Hex => `0x${byte.repeat(20)}`
@@ -75,4 +78,90 @@ it('warns of version 1 only for a list', () => {
   expect(v1.replaced.differs(v1.config.parse({ ...SETTINGS, forEach: false }), {}, { isWired: () => true })).toContain(
     'also reports failures',
   )
+})
+
+describe('the reports of a list', () => {
+  it('begin with as many payable rows as fit, each under the key of its id', () => {
+    const { data, list, nothingDue } = callOf([row('bad', { to: zeroAddress }), row('a', { amount: '1.5' }), row('b'), row('c')], {
+      maxItems: 2,
+    })
+    const paid = (id, amount) => ({
+      kind: 'payment',
+      key: hashName(id),
+      payment: { recipient: address('a1'), amount, token: address('70') },
+    })
+    expect(brick.settle.results(brick.config.parse(SETTINGS), data)).toEqual([paid('a', '1.5'), paid('b', '20')])
+    expect([list.rowsPerReport, list.isCaseSensitive, nothingDue]).toEqual([2, false, undefined])
+  })
+  it('have gas only for their own rows', () => {
+    const { list } = callOf([row('a'), row('b')])
+    expect(list.encode(list.rows.slice(1)).deliveryGas).toBeLessThan(list.encode(list.rows).deliveryGas)
+  })
+  it('say that nothing is due only if no row is refused either', () => {
+    expect([[], [row('a', { to: zeroAddress })]].map((items) => callOf(items).nothingDue)).toEqual([
+      'The list has nothing to pay.',
+      undefined,
+    ])
+  })
+  it('do not count a refused row as paid in a dry run', () => {
+    const context = { config: brick.config.parse(SETTINGS), inputs: { items: [row('a'), row('b', { to: zeroAddress })] }, inputTypes: {} }
+    expect(brick.settle.assumeDelivered(context).paid).toEqual(['a'])
+    expect(brick.settle.items(context)).toEqual([{ id: 'a', key: hashName('a') }])
+  })
+})
+
+it.each([
+  ['two rows without an id are both named', [row('a'), row(' '), row(' ')], ['a', 'item_id_invalid', 'item_id_invalid']],
+  ['a row without an id is refused for that first', [row('a'), row(' ', { to: zeroAddress })], ['a', 'item_id_invalid']],
+  ['a payment of zero contradicts another with its id', [row('a', { amount: 0 }), row('a')], ['item_id_repeated', 'item_id_repeated']],
+  ['so does another recipient', [row('a'), row('a', { to: address('b2') })], ['item_id_repeated', 'item_id_repeated']],
+  ['a respelled row keeps its own refusal', [row('a'), row('A', { to: zeroAddress })], ['a', 'recipient_invalid']],
+  [
+    'a respelled row is not paid in place of a refused one',
+    [row('a', { to: zeroAddress }), row('A')],
+    ['recipient_invalid', 'item_id_respelled'],
+  ],
+  ['a whole number with decimals is another spelling', [row('7'), row('7.00')], ['7', 'item_id_respelled']],
+])('%s', (_, items, expected) => expect(verdicts(items)).toEqual(expected))
+
+it('suggests case-sensitive ids only where they would help', () => {
+  const helps = (id: string) => callOf([row('a'), row(id)]).list.rows[1].refusal.remedy.includes('case-sensitive')
+  expect([helps('A'), helps('a ')]).toEqual([true, false])
+})
+
+it('reports a payment of coins in whole coins, and an approval as no payment', () => {
+  const settings = { forEach: false, calls: [{ action: 'pay', to: address('a1'), amount: '0.25', allowance: '9' }] }
+  expect(brick.settle.results(brick.config.parse({ ...SETTINGS, ...settings }), callOf([], settings).data)).toEqual([
+    { kind: 'payment', payment: { recipient: address('a1'), amount: '0.25' } },
+  ])
+  const both = brick.config.parse({ ...SETTINGS, calls: [{ ...calls[0], action: 'approve', to: address('a1') }, ...calls] })
+  expect(brick.settle.results(both, undefined).map(({ kind }) => kind)).toEqual(['action', 'payment'])
+})
+
+it.each([
+  [{ owedEachTime: true }, {}, 0],
+  [{ owedEachTime: true, forEach: true }, {}, 1],
+  [{ owedEachTime: true }, { onceId: parseType('text') }, 1],
+  [{ forEach: true }, { onceId: parseType('text') }, 0],
+])('refuses a second source of ids beside the scheduled time: %j with %j', (config, inputs, count) => {
+  expect(checkPayday(config, inputs)).toHaveLength(count)
+})
+
+it('takes the scheduled time as the id only on request', () => {
+  const settings = { ...SETTINGS, forEach: false, calls: [{ action: 'pay', to: address('a1'), amount: '1', allowance: '9' }] }
+  const idsOf = (more: object) => {
+    const config = brick.config.parse({ ...settings, ...more })
+    return [brick.settle.paydayInput(config), brick.settle.account({ config, inputs: {}, constants: {} }).ids]
+  }
+  expect(idsOf({})).toEqual([undefined, undefined])
+  expect(idsOf({ owedEachTime: true })).toEqual(['onceId', { input: 'onceId' }])
+})
+
+it('moves only the arguments that read the column that is replaced', () => {
+  const config = brick.config.parse({ ...SETTINGS, calls: [...calls, { ...calls[0], amount: '{{item.fee}}' }] })
+  expect(columnSettings(config, { recipient: 'wallet', amount: 'net' })).toEqual([
+    { path: ['calls', 0, 'to'], value: '{{item.wallet}}' },
+    { path: ['calls', 0, 'amount'], value: '{{item.net}}' },
+    { path: ['calls', 1, 'to'], value: '{{item.wallet}}' },
+  ])
 })

@@ -67,3 +67,8 @@ it('declares the wait only in version 2, and warns in version 1', () => {
   expect(v1.source.availability(config(v1))).toBeUndefined()
   expect(v1.replaced.differs(config(v1))).toContain('before the day')
 })
+
+it('tells consumers of the wait only if the source is known to publish ahead', () => {
+  const gapOf = (time) => brick.source.availability(brick.config.parse(configOf(dated('$', time)))).announcedGapMs
+  expect([gapOf({}), gapOf({ announced: 'wait' })]).toEqual([0, 5 * DAY_MS])
+})

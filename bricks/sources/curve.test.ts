@@ -163,3 +163,22 @@ it('does not believe the fall of a pool that its providers have mostly left', as
   pool.wait(3600)
   expect((await run()).code).toBe('pool_too_thin')
 })
+
+it('accepts an average over exactly ten minutes', async () => {
+  const { pool, run } = setUp({})
+  pool.averageS = 600
+  expect((await run()).price).toBe(1)
+})
+
+it.each([
+  ['input', 'inputs', 0.97],
+  ['input', 'inputs', 1.03],
+  ['average', 'averages', 0.97],
+  ['average', 'averages', 1.03],
+])('refuses an %s that is 3 percent from a pool at its peg (%s: %d)', async (_, field, price) => {
+  const { pool, run } = setUp({})
+  pool[field] = [1, price]
+  expect((await run()).code).toBe('pool_average_wrong')
+  pool[field] = [1, (2 + price) / 3]
+  expect((await run()).code).toBeUndefined()
+})

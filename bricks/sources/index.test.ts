@@ -162,3 +162,18 @@ it.each([
   expect((await read([40, 40, 12, 12], { sources })).outputs).toEqual({ value })
   expect(isOpenAt(brick.source.availability(brick.config.parse({ sources })).schedule, NOW_MS)).toBe(value !== undefined)
 })
+
+it.each([
+  ['its source’s time', NOW_MS - 5000, NOW_MS, NOW_MS - 5000],
+  ['its currency’s time if that is older', NOW_MS - 5000, NOW_MS - 9000, NOW_MS - 9000],
+  ['no time in the future', NOW_MS + 2000, NOW_MS + 2000, NOW_MS],
+])('gives a converted price %s', async (_, ownMs, rateMs, timeMs) => {
+  const { http } = fakeHttp(() => priced(2, ownMs))
+  const inputs = { quoteETH: { amount: '2000', base: 'ETH', quote: 'USD', timeMs: rateMs, sources: [] } }
+  const config = { pair: 'TKN/USD', sources: [source(0, { quote: 'ETH' })] }
+  expect((await runBrick(brick, { config, http, inputs, nowMs: NOW_MS })).outputs.value).toMatchObject({ amount: '4000', timeMs })
+})
+
+it.each([0, -4])('does not invert %d', async (price) => {
+  expect((await read([price], { sources: [source(0, { invert: true })] })).fault.code).toBe('out_of_bounds')
+})

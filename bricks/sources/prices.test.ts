@@ -252,3 +252,30 @@ it('inverts and converts a source, and loses only that source without its curren
 it('refuses the state of a chain that has halted', async () => {
   expect((await readAt(0, [pool()], {}, { nowMs: START_MS + 11 * MINUTE })).code).toBe('block_too_old')
 })
+
+it('converts nothing with a currency’s price of zero', async () => {
+  expect((await readAt(0, [{ ...exchange(), entry: { quote: 'ETH' } }], {}, ethAt(0))).code).toBe('quote_price_missing')
+})
+
+it.each([
+  ['still shows a fall after its currency has risen', 0.5, 'ETH/USD', 8000, expect.closeTo(4000, -1)],
+  ['shows no fall by a price that was confirmed in another pair', 1, 'ETH/EUR', 1000, Number.NaN],
+])('a thin pool %s', async (_, price, pair, eth, expected) => {
+  const entry = { quote: 'ETH', confirmedQuote: { pair, price: '2000' } }
+  expect(
+    (
+      await readAt(
+        0,
+        [
+          pool(
+            () => price,
+            () => 0.02,
+            { entry },
+          ),
+        ],
+        {},
+        ethAt(eth),
+      )
+    ).value,
+  ).toEqual(expected)
+})

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { describeHours } from './describe'
+import { describeHours, describeIdle } from './describe'
 import { EQUITIES, FX, METALS, TOKYO } from './markets.fixture'
 import { parseOpeningHours } from './parse'
-import { isOpenAt, lastOpening, nextOpening, openTimeBetween } from './schedule'
+import { ALWAYS_OPEN, isOpenAt, lastOpening, nextOpening, nextOpenRun, openTimeBetween } from './schedule'
 
 const HOUR = 3_600_000
 const at = (time) => Date.parse(`${time}Z`)
@@ -78,3 +78,22 @@ it('reads hours back in words', () => {
     'Mon–Thu all day; Fri 00:00–17:00; Sat closed; Sun 17:00–24:00 (America/New_York). Holidays: every 25 Dec closed; 26 Nov 2027 00:00–13:00 and 18:00–24:00.',
   )
 })
+
+it.each([
+  ['at the opening itself', 9, '2026-11-23T09:00Z'],
+  ['on the first day that is open at its time', 15, '2026-11-24T15:00Z'],
+  ['never if it is always outside the hours', 20, undefined],
+])('after a weekend, a daily run is next %s', (_, hour, expected) => {
+  const hours = parseOpeningHours('UTC;0900-1200,0900-1700,C,C,C,C,C;')
+  const nextDue = (afterMs: number) => (Math.floor((afterMs / 3_600_000 - hour) / 24) * 24 + 24 + hour) * 3_600_000
+  expect(nextOpenRun(hours, nextDue, Date.parse('2026-11-21T12:00Z'))).toBe(expected && Date.parse(expected))
+})
+
+it.each([
+  [{ hasCondition: true, announcedWaitMs: 1 }, /condition\.$/],
+  [{ warmUpMs: 1 }, /sources opened\.$/],
+  [{ warmUpMs: 0, announcedWaitMs: 1 }, /^Waiting for the day/],
+  [{ warmUpMs: 1, announcedWaitMs: 1 }, /opened, or for the day/],
+])('says what open sources with %j wait for', (given, expected) =>
+  expect(describeIdle({ schedule: ALWAYS_OPEN, ...given }, 0)).toMatch(expected),
+)

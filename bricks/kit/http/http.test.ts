@@ -4,6 +4,7 @@ import type { HttpReply } from '../host'
 import { fakeHttp } from '../run-brick.fixture'
 import { requestWithRetries, retryAfterMs } from './http'
 import { refuseStatus, sourceState } from './http-status'
+import { isLoopbackHost } from './loopback'
 
 const reply = (status: number, more: Partial<HttpReply> = {}): HttpReply => ({ status, headers: {}, body: '', receivedAtMs: 0, ...more })
 const request = { method: 'GET', url: 'https://api.example.com/p', headers: {}, timeoutMs: 1000, maxBytes: 1000 } as const
@@ -102,3 +103,8 @@ it('asks a dead or wrong source once', async () => {
     expect(asked).toHaveLength(1)
   }
 })
+
+it.each([
+  ...['localhost', 'app.localhost.', '127.8.0.1', '[::1]'].map((host) => [host, true]),
+  ...['localhost.example', 'notlocalhost', '127.0.0.1.example', '203.0.113.1'].map((host) => [host, false]),
+])('the name %s means the same machine: %s', (host, expected) => expect(isLoopbackHost(host)).toBe(expected))

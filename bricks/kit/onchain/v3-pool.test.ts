@@ -2,7 +2,7 @@ import { toHex } from 'viem'
 import { expect, test } from 'vitest'
 import { writeDecimal } from '../numbers/decimal'
 import { addressOf, BLOCK_MS, fakeChain, fakePool, fakeToken } from './fake-chain.fixture'
-import { readPool } from './v3-pool'
+import { measurePool, readPool } from './v3-pool'
 
 const [POOL, BASE, QUOTE] = [1, 2, 3].map(addressOf)
 const BLOCK = 100_000
@@ -42,4 +42,31 @@ test.each([
   ['that is thin after a fall', { depth: () => THIN, price: 0.5 }, 'fell to 0.50'],
 ])('a pool %s', async (_, given, expected) => {
   expect(await read(given)).toBe(expected)
+})
+
+test.each([
+  ['that was thin for two fifths of the window', { depth: (ageS) => (ageS > 1080 ? 1000 : DEEP) }, 'sound'],
+  ['that was thin for three fifths of it', { depth: (ageS) => (ageS > 720 ? 1000 : DEEP) }, 'pool_too_thin'],
+  ['that is thin after a rise', { depth: () => THIN, price: 2 }, 'pool_too_thin'],
+  ['that has fallen without any depth behind it', { depth: () => 100, price: 0.5 }, 'pool_too_thin'],
+  ['that has fallen and has a short history', { historyMs: 600_000, price: 0.5 }, 'fell to 0.50'],
+  ['that is thin and has a short history', { historyMs: 600_000, depth: () => THIN }, 'pool_too_thin'],
+  ['that holds only its base token', { balances: [1e9, 0] }, 'pool_too_thin'],
+])('a pool %s', async (_, given, expected) => {
+  expect(await read(given)).toBe(expected)
+})
+
+test.each([
+  ['follows a fall that has lasted 90 seconds', (ageS) => (ageS <= 96 ? 0.5 : 1), 0.5, 0.5],
+  ['follows such a rise', (ageS) => (ageS <= 96 ? 2 : 1), 2, 2],
+  ['stays at the average after a fall of a minute', (ageS) => (ageS <= 60 ? 0.5 : 1), 0.5 ** (1 / 30), 1],
+  ['stays there after such a rise', (ageS) => (ageS <= 60 ? 2 : 1), 2 ** (1 / 30), 2],
+])('a pool’s latest price %s', async (_, priceAt, latest, highestRecent) => {
+  const pool = fakePool({ tokens: [BASE, QUOTE], price: (timeMs) => priceAt((NOW_MS - timeMs) / 1000), liquidity: () => 1e26 })
+  const chain = fakeChain({ [POOL]: pool, [BASE]: fakeToken('BASE'), [QUOTE]: fakeToken('QUOTE') }, () => NOW_MS)
+  const measured = await measurePool({ config: { chain: 'eip155:1' }, chain, block: { hash: toHex(BLOCK, { size: 32 }) } }, entry)
+  expect([measured.latest, measured.recent.price].map((price) => Number(writeDecimal(price)))).toEqual([
+    expect.closeTo(latest, 3),
+    expect.closeTo(highestRecent, 3),
+  ])
 })

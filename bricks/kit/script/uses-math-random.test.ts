@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { usesMathRandom } from './uses-math-random'
+import { readsClock, usesMathRandom } from './uses-math-random'
 
 it.each([
   'return Math.random()',
@@ -33,3 +33,10 @@ it.each([
 ])('%j does not', (code) => {
   expect(usesMathRandom(code)).toBe(false)
 })
+
+it.each([
+  ['return Date()', true],
+  ['return +new Date', true],
+  ['return Date.parse(inputs.a)', false],
+  ['return "Date.now()"', false],
+])('%s reads the clock: %s', (code, expected) => expect(readsClock(code)).toBe(expected))

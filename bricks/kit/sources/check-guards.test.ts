@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DAY_MS } from '../time/day'
-import { checkGuards } from './check-guards'
+import { checkGuards, refuseOutOfRange } from './check-guards'
 
 const FRIDAY_MS = Date.parse('2026-03-06T15:00:00Z')
 const check = (time: string, maxAgeDays: number) =>
@@ -20,4 +20,16 @@ test.each([
   ['a time that is older than the max age', '2026-03-02T14:00:00Z', 4, 'stale_value'],
 ])('refuses %s', (_, time, maxAgeDays, code) => {
   expect(() => check(time, maxAgeDays)).toThrow(expect.objectContaining({ code }))
+})
+
+test.each([
+  ['0', { proposedRange: { min: '16', max: '400' } }, true],
+  ['1', { proposedRange: { min: '16', max: '400' } }, false],
+  ['0', { proposedRange: { min: '0', max: '400' } }, false],
+  ['-1', { proposedRange: { min: '', max: '400' } }, false],
+  ['-1', { positive: true }, true],
+  ['0.01', { positive: true }, false],
+  ['-1', {}, false],
+])('%s with the guards %j is refused even if all sources give it: %s', (amount, guards, isRefused) => {
+  expect(refuseOutOfRange(amount, guards) !== undefined).toBe(isRefused)
 })

@@ -127,3 +127,48 @@ it.each([
   const { compiled } = compile(graph, catalogue)
   expect(compiled && mayRepeatWork(compiled, catalogue)).toBe(mayRepeat)
 })
+
+it.each([
+  ['random', 'hook.order > join.a, hook.run > dice.run, dice.value > join.b, join.value'],
+  ['state', 'hook.order > join.a, hook.run > count.run, count.value > join.b, join.value'],
+  ['field', 'event.order > join.a, event.block > join.b, join.value'],
+  ['block', 'fixed.value > join.a, event.block > join.b, join.value'],
+])('lets the origin “%s” decide an id of two parts', (origin, wires) => {
+  const type = origin === 'random' ? 'text' : 'decimal'
+  const join: Node = ['text-template@3', { template: '{{a}}-{{b}}', inputs: { a: origin === 'field' ? 'decimal' : 'text', b: type } }]
+  expect(compileWires(`${wires} > pay.onceId`, { ...NODES, join }).id?.main.origin).toBe(origin)
+})
+
+const tell: Node = ['http-send@1', { url: 'https://hooks.test/a', contentType: 'text/plain' }]
+it.each([
+  ['a payment under a field', 'hook.order > pay.onceId', false],
+  ['one under a fixed id', 'manual.run > pay.run, fixed.value > pay.onceId', false],
+  ['one without an id', 'manual.run > pay.run', true],
+  ['one under the time of the action', 'manual.time > day.value, day.value > pay.onceId', true],
+  ['a feed', 'event.order > feed.value', false],
+  ['a message after a payment with an id', 'hook.order > pay.onceId, pay.delivered > tell.run', false],
+  ['a message beside it', 'hook.order > pay.onceId, hook.run > tell.run', true],
+])('says whether an extra run may repeat %s', (_, wires, expected) => {
+  const used = Object.entries({ ...NODES, tell, feed: ['feed-write@1'] }).filter(([id]) => wires.includes(`${id}.`))
+  const { compiled, diagnostics } = compile(graphOf(Object.fromEntries(used), wires.split(', ')), catalogue)
+  expect(compiled ? mayRepeatWork(compiled, catalogue) : diagnostics).toBe(expected)
+})
+
+it('owes a payment at each scheduled time only after a schedule', () => {
+  const nodes = { ...NODES, pay: ['safe-calls@2', { ...NODES.pay[1], owedEachTime: true }] }
+  expect(compileWires('cron.run > pay.run', nodes).codes).toEqual([])
+  expect(() => compileWires('manual.run > pay.run', nodes)).toThrow('payday_invalid')
+})
+
+it.each([
+  ['summary > tell.body', 'summary'],
+  ['delivered > tell.run', undefined],
+])('records the outcome port of a payment only if it is wired: %s', (wire, port) => {
+  const graph = graphOf({ manual: NODES.manual, pay: ['safe-calls@2', NODES.pay[1]], tell }, ['manual.run > pay.run', `pay.${wire}`])
+  expect(compile(graph, catalogue).compiled.settlements[0].outcomePort).toBe(port)
+})
+
+it('does not warn of a list that is typed in', () => {
+  const nodes = { ...NODES, fixed: ['constant@1', { type: 'json', value: '[]' }], pay: ['safe-calls@1', payListSettings()] }
+  expect(compileWires('manual.run > pay.run, fixed.value > pay.items', nodes).codes).toEqual([])
+})

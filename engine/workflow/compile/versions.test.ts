@@ -4,6 +4,7 @@ import { defineBrick } from '../../../bricks/kit'
 import { makeBundle } from '../bundle/make-bundle'
 import { graphSchema } from '../graph/graph'
 import { compile } from './compile'
+import { checkVersion } from './newer-version'
 import { catalogueOf, findBrick, newestBrick } from './resolve'
 
 const press = defineBrick({
@@ -92,4 +93,15 @@ test('a newer version beside it leaves a bundle as it was', async () => {
   const before = compile(graph(1, {}), catalogueOf([press, first])).compiled
   const after = compile(graph(1, {}), catalogue).compiled
   expect(before && after && makeBundle(after).id === makeBundle(before).id).toBe(true)
+})
+
+test('an upgrade that could loosen a guard asks, and offers the plain one first', () => {
+  const ask = () => ({ question: 'Loosen it?', keep: 'Keep', loosen: 'Loosen', settings: { by: '9' } })
+  const brick = { ...first, replaced: { ...first.replaced, ask } }
+  const [warning] = checkVersion({ node: { id: 'grow', config: {} }, brick, config: { by: '1.02' } }, {}, catalogue)
+  expect(warning.fix).toBeUndefined()
+  expect(warning.choices.map(({ title, config }) => [title, config])).toEqual([
+    ['Keep', {}],
+    ['Loosen', { by: '9' }],
+  ])
 })

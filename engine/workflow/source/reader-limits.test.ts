@@ -22,3 +22,11 @@ it('gives Sources 1 no setting that it lacks', () => {
   const ahead = [1, 2].map((version) => propose('{"date":"2027-01-05","rate":"27.9"}', { time: ['$.date'] }, version))
   expect(ahead.map(({ confirmed }) => confirmed?.time?.announced)).toEqual([undefined, 'wait'])
 })
+
+it.each([
+  ['csv', 4, true],
+  ['csv', 5, false],
+  ['json-select', 1, false],
+])('%s %i uses an announced value at once, and joins digits: %s', (brick, version, joinsDigits) => {
+  expect(readerLimitsOf({ brick, version })).toEqual({ ignoresAnnounced: true, joinsDigits })
+})

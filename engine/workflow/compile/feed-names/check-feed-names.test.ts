@@ -70,3 +70,8 @@ test('no template has the warning', () => {
   const files = readdirSync('public/templates').filter((name) => name.endsWith('.json'))
   expect(files.flatMap((name) => warningsOf(read(`public/templates/${name}`)))).toEqual([])
 })
+
+test('Convert goes after a Bound, whose limits are in the present unit', () => {
+  const graph = feedOf('USD / ETH', { a: oracle('ETH/USD'), b: ['bound', { min: '1', max: '9000' }, { value: 'a.price' }] }, 'b.value')
+  expect(warningsOf(graph)[0].fix.on.to.node).toBe('agree')
+})

@@ -185,3 +185,77 @@ it('honours the quote that is given for a main coin, and says what the list’s 
   expect(candidates[0].assumptions).toEqual(['WETH counts as ETH.'])
   expect(notes.join()).toContain('The quote USD does not apply')
 })
+
+const warningsOf = async (contract) => {
+  const [{ warnings, isSelected }] = (await probe(DEEP, {}, { contracts: { [DEEP]: { ...CONTRACTS[DEEP], ...contract } } })).candidates
+  return [warnings.join(), isSelected]
+}
+
+it.each([
+  [151n, /^$/, true],
+  [150n, /room for 150 of 151 observations/, true],
+  [1n, /room for 1 of/, false],
+])('judges a pool with room for %s observations', async (count, warning, isSelected) => {
+  expect(await warningsOf({ 'slot0()': () => [0n, 0n, 0n, count, count] })).toEqual([expect.stringMatching(warning), isSelected])
+})
+
+it('warns of a pool that its factory does not know', async () => {
+  expect((await warningsOf({ 'fee()': () => 500n }))[0]).toContain('No known factory')
+})
+
+it('proposes a tenth of a pool’s depth as its minimum, rounded down', async () => {
+  // Its depth is a hundredth of 10,000 × √1.2, which is 109.5 WETH.
+  expect(selectedOf(await probe(DEEP))).toMatchObject([{ minDepth: '10', windowMs: 1_800_000 }])
+})
+
+const feedOf = (text, ageS = 60) => ({
+  'latestRoundData()': (_, timeMs) => [1n, 2n * 10n ** 8n, 1n, BigInt(timeMs / 1000 - ageS), 1n],
+  'decimals()': () => 8n,
+  'description()': () => ({ text }),
+})
+const getRate = { 'getRate()': () => 10n ** 18n }
+
+it.each([
+  ['a feed of a price', feedOf('TKN / ETH'), { kind: 'feed' }],
+  ['a feed of a rate', feedOf('TKN / ETH Exchange Rate'), { kind: 'feed', isRate: true }],
+  ['a dated feed that also has a rate', { ...feedOf('TKN / ETH'), ...getRate }, { kind: 'feed' }],
+  ['a feed that only wraps a rate', { ...feedOf('TKN / ETH', 0), ...getRate }, { kind: 'rate', call: 'getRate()' }],
+  ['a rate that can be paused', { ...getRate, 'getRateSafe()': () => 10n ** 18n }, { kind: 'rate', call: 'getRateSafe()' }],
+])('recognises %s', async (_, contract, expected) => {
+  const [{ kind, isRate, call }] = selectedOf(await probe(OTHER, { pair: 'TKN/ETH', quote: 'ETH' }, { contracts: { [OTHER]: contract } }))
+  expect({ kind, isRate, call }).toEqual(expected)
+})
+
+it.each([
+  [5n * 10n ** 17n, '18'],
+  [11n * 10n ** 26n, '27'],
+  [1_050_000n, '6'],
+  [105_000_000n, '8'],
+])('guesses that a rate of %s has %s decimals', async (rate, answer) => {
+  const { questions } = await probe(OTHER, {}, { contracts: { [OTHER]: { 'getRate()': () => rate } } })
+  expect(questions.find(({ field }) => field === 'decimals').answer).toBe(answer)
+})
+
+it.each([
+  ['a rate that is paused', {}, { ...getRate, 'accountantState()': () => 1n }, 'has paused its rate'],
+  ['a feed without a time', {}, { 'latestAnswer()': () => 1n }, 'gives no time'],
+  ['a pair of one symbol', { pair: 'ETH/ETH' }, getRate, 'is not a pair'],
+  [
+    'a pool with a third of the window’s history',
+    {},
+    fakePool({ tokens: [TKN, WETH], price: () => 1, liquidity: () => 1e22, historyMs: () => 600_000 }),
+    'history',
+  ],
+])('refuses %s', async (_, query, contract, message) => {
+  await expect(probe(OTHER, query, { contracts: { [OTHER]: contract } })).rejects.toThrow(message)
+})
+
+it('takes no dollar price from a single exchange', async () => {
+  expect(Object.keys((await probe(TKN, { pair: 'ETH/TKN' })).quoteMarkets)).toEqual(['ETH'])
+})
+
+it('still offers a token’s pools while its vault is empty', async () => {
+  const contracts = { [TKN]: { ...CONTRACTS[VAULT], ...CONTRACTS[TKN], 'totalSupply()': () => 0n } }
+  const result = await probe(TKN, {}, { contracts })
+  expect([selectedOf(result)[0].contract, result.notes.join()]).toEqual([DEEP, expect.stringContaining('Its rate cannot be used')])
+})

@@ -54,3 +54,9 @@ it.each([
 ])('refuses a pool with the reason “%s”', async (reason, options) => {
   await expect(probe([USDC, TKN], options)).rejects.toThrow(reason)
 })
+
+it('confirms no price from an average that is far from the pool’s trades', async () => {
+  await expect(probe([TKN, USDC], { views: { 'price_oracle(uint256)': () => 195n * 10n ** 16n } })).rejects.toMatchObject({
+    code: 'pool_average_wrong',
+  })
+})

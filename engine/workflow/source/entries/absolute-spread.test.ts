@@ -19,3 +19,9 @@ test.each([
 
 test('proposes nothing if the brick’s absolute spread is enough', () =>
   expect(proposeAbsoluteSpread(['0.00002', '-0.00001'], {}, { maxSpread: '5', maxSpreadAbs: '0.00003' })).toBeUndefined())
+
+test.each([
+  [['0', '0.9'], {}, '2'],
+  [['0', '1'], {}, undefined],
+  [['0.2', '0.3'], { range: { min: '0', max: '1' } }, '0.2'],
+])('takes %j with %j as near zero only below 1', (values, guards, spread) => expect(proposeAbsoluteSpread(values, guards)).toBe(spread))

@@ -23,3 +23,8 @@ test('values that are too close to 1 to show their direction get a note', () => 
   expect(describeParity(named(['0.999', '1.001']))).toContain('close to 1')
   expect([describeParity(named(['1'])), describeParity(named(['1.01', '1.01']))]).toEqual([undefined, undefined])
 })
+
+test('half of the others are too few to call a value inverted, and one value away from 1 shows the direction', () => {
+  expect(describeInverse({ name: 'own', value: '2' }, named(['0.5', '2']))).toBeUndefined()
+  expect(describeParity(named(['1', '1.01']))).toBeUndefined()
+})

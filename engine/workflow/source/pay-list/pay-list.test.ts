@@ -281,3 +281,23 @@ describe('a proposal', () => {
     ['No row could be paid', csvOf(['1.1234567'])],
   ])('fails with “%s”', (message, text) => expect(propose(text).fault?.message).toContain(message))
 })
+
+describe('the preview of a list', () => {
+  const changesId = expect.stringContaining('pays that row again')
+  it.each([
+    [{}, []],
+    [{ id: 'ref' }, [changesId]],
+    [{ id: 'to' }, [changesId, expect.stringContaining('each address only once')]],
+  ])('points out what the id column of %j risks', (choices, doubts) => {
+    expect(propose(csvOf(['5,a'], 'id,to,amount,ref'), choices).doubts).toEqual(doubts)
+  })
+  it('shows plain amounts, and counts a repeated row once', () => {
+    const { rows } = propose(`${csvOf(['"1,200.5"'])}inv-1,${PAYEE},"1,200.5"\n`)
+    expect(rows).toMatchObject([{ written: '1,200.5', amount: '1200.5' }, { amount: '0' }])
+  })
+  it('asks about a missing line break only until that is confirmed', () => {
+    const text = csvOf(['20', '41']).trimEnd()
+    expect(propose(text, {}, confirm(text, { lineBreak: false })).questions).toEqual([])
+    expect(pays(text, confirm(text, { lineBreak: true }))).toEqual([20, DAMAGED])
+  })
+})
