@@ -109,8 +109,8 @@ export interface ActChange {
     seals?: { hash: Hex; ciphertexts: SealCiphertexts }[]
     /** What a transfer brings from the nodes. `signedAct` sets the terms of `version`, and `accounts` are by Substrate chain. */
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
-    /** The run whose open item reports what a transfer could not bring back. */
-    lostWork?: NewRun | undefined
+    /** The runs whose open items report what a transfer could not bring back. */
+    lostWork?: readonly NewRun[]
     /** From when the scheduled times of a deployment that is new here may be unpaid. */
     paydaysFromMs?: number | undefined
     /** The block time from which a transferred deployment’s new chain cursor starts. */

@@ -16,3 +16,6 @@ export const MESSAGES_LOST = 'messages_lost'
 
 /** The key of the open item that holds a deployment’s calls. */
 export const FENCE_KEY = 'fence'
+
+/** The key of the open item about a recovered deployment’s settings. No work is lost, so health counts it as a finding of its own. */
+export const SETTINGS_LOST = 'settings_lost'

@@ -10,6 +10,7 @@ import { type FindingGroup, groupFindings, groupKeyOf } from './group-findings'
 import { findingTexts as texts } from './texts'
 
 const OpenItemsCard = lazyComponent(async () => (await import('../open-items/open-items-card')).OpenItemsCard, { rare: true })
+const DismissSettings = lazyComponent(async () => (await import('../open-items/dismiss-buttons')).DismissSettingsButton, { rare: true })
 
 const isOpenItems = ({ cause }: Finding) => cause === 'open_items'
 
@@ -25,6 +26,7 @@ function FindingCard({ first, others, symptoms, context }: FindingGroup & { cont
   const all = [first, ...others, ...symptoms]
   const { headline, harm, remedy, detail, runId, fix, sinceMs } = first
   const { role, consumer } = context.deployment
+  const isSettings = first.cause === 'settings_lost'
   const { button, step = remedy } = actionOf(first, context) ?? {}
   const card: NoticeProps = {
     anchors: all.map((finding) => finding.card),
@@ -46,7 +48,12 @@ function FindingCard({ first, others, symptoms, context }: FindingGroup & { cont
       </code>
     ),
     first.cause === 'value_held' && consumer && <ConsumerEffect key="consumer" of="stop" />,
-    runId && (
+    isSettings && runId && role !== 'viewer' && (
+      <div key="dismiss">
+        <DismissSettings deployment={context.deployment} runId={runId} />
+      </div>
+    ),
+    !isSettings && runId && (
       <p key="run" className="flex gap-4">
         <TextLink href={`/runs/${runId}`}>{texts.actions.run}</TextLink>
         {role !== 'viewer' && <TextLink href={`/w/new?run=${runId}`}>{texts.actions.editRun}</TextLink>}

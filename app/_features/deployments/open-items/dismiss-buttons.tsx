@@ -18,7 +18,7 @@ type Owned = { deployment: Pick<Deployment, 'id' | 'owner'> }
 interface Question {
   title: string
   text: string
-  body: Pick<OpenItem, 'runId' | 'slot'> | Pick<OpenItemList, 'openedUntilMs' | 'total'>
+  body: { runId: string; slot: number } | Pick<OpenItemList, 'openedUntilMs' | 'total'>
 }
 
 /** Dismisses one open item. */
@@ -29,6 +29,12 @@ export function DismissOneButton({ deployment, item: { runId, runNumber, slot, v
   return (
     <DismissButton deployment={deployment} label={texts.one} question={{ title: texts.oneTitle(runNumber), text, body: { runId, slot } }} />
   )
+}
+
+/** Dismisses the item about a recovered deployment’s settings, which is the only one of its run. */
+export function DismissSettingsButton({ deployment, runId }: Owned & { runId: string }) {
+  const question = { title: texts.settingsTitle, text: texts.settingsText, body: { runId, slot: -1 } }
+  return <DismissButton deployment={deployment} label={texts.one} question={question} />
 }
 
 /** Dismisses the items that `list` counts. */

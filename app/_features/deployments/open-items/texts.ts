@@ -33,6 +33,8 @@ export const openItemTexts = {
     oneText: 'The work is not carried out, and the item cannot be reopened.',
     stillValid: (until: string) => `${NOT_REVOKED}: anyone can deliver it until ${until}.`,
     allText: `The work is not carried out, and the items cannot be reopened. ${NOT_REVOKED}: anyone can deliver it until it expires. Items that open from now on are kept.`,
+    settingsTitle: 'Do without the missing settings?',
+    settingsText: 'You can still add them later, but nothing reminds you.',
     done: 'Dismissed',
     failed: 'Nothing was dismissed',
   },

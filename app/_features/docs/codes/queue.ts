@@ -96,6 +96,11 @@ export const queueCodes: CodeGroup = {
         'The deployment was recovered or restored. Messages that were accepted but had not run were stored only by the former installation.',
       remedy: 'Have senders repeat their messages from the time that the open item names, and then dismiss it.',
     },
+    settings_lost: {
+      title: 'A recovery has lost the alert channel and gas budgets',
+      cause: 'Only the former installation had them. Until they are set again, no alert is sent and gas spending has no limit.',
+      remedy: 'Add an alert channel, and have an admin set a budget on each chain. The open item then closes. You can also dismiss it.',
+    },
     payday_missed: {
       title: 'A payday had no run',
       cause:

@@ -70,7 +70,7 @@ async function applyIn(
     await tx.payday.create({
       data: { deploymentId: deployment.id, version: 1, fromMs: deployment.paydaysFromMs, untilMs: atMs, cause: 'transfer' },
     })
-  if (deployment.lostWork) await createRunIn(tx, deployment.lostWork)
+  for (const run of deployment.lostWork ?? []) await createRunIn(tx, run)
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 

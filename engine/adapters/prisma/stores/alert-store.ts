@@ -4,6 +4,7 @@ import type { RecipientProgress } from '../../../../bricks/kit'
 import type { Notice } from '../../../../prisma/client/client'
 import type { Incident, OpenIncident } from '../../../interfaces'
 import type { HealthDetails } from '../../../protocol/health/facts'
+import { SETTINGS_LOST } from '../../../protocol/health/open-items'
 import type { SourceStep } from '../../../protocol/health/sources/source-plan'
 import type { RunDigest } from '../../../protocol/health/sources/source-results'
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
@@ -156,7 +157,8 @@ export function createAlertStore(db: Database): AlertStore {
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
             (select jsonb_build_object('runNumber', run_number, 'reason', reason) from open_item
-              where deployment_id = d.id and closed_ms is null order by run_number, slot limit 1) as "firstOpenItem",
+              where deployment_id = d.id and closed_ms is null and key is distinct from ${SETTINGS_LOST}
+              order by run_number, slot limit 1) as "firstOpenItem",
             (select jsonb_build_object('id', id, 'reason', reason) from run where deployment_id = d.id and ended_ms is not null
               order by created_ms desc limit 1) as "lastRun"
           from deployment d

@@ -63,8 +63,6 @@ export interface DeploymentStore extends RunStarts, Releases {
   newestAct(id: Hex): Promise<SignedAct | null>
   /** Returns a deployment’s origin and its newest transfer, or null if it has never been transferred. */
   transferOf(id: Hex): Promise<Transferred | null>
-  /** Returns the deployments that a transfer has created on this installation since a time. */
-  recoveredSince(sinceMs: number): Promise<string[]>
   /** Returns the act for which an owner used a nonce. */
   act(owner: Hex, nonce: number): Promise<OwnerAct | null>
   /**
@@ -208,10 +206,6 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
         [id],
       )
       return row ? { instance: row.instance, transfer: signedTransferSchema.parse(row.transfer) } : null
-    },
-    async recoveredSince(sinceMs) {
-      const where = { createdMs: { gte: sinceMs }, act: { action: 'transfer' } }
-      return (await db.deployment.findMany({ where, select: { id: true } })).map(({ id }) => id)
     },
     async act(ownerKey, nonce) {
       const row = await db.ownerAct.findUnique({ where: { ownerKey_nonce: { ownerKey, nonce } } })

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import { FENCE_KEY, OPEN_ITEMS_SUBJECT } from '../../../protocol/health/open-items'
+import { FENCE_KEY, OPEN_ITEMS_SUBJECT, SETTINGS_LOST } from '../../../protocol/health/open-items'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
@@ -13,9 +13,12 @@ export interface OpenItemStore {
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
   /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
+  /** Returns the open items with this key that any of `deployments` has. */
+  openItemsWithKey(deployments: readonly Hex[], key: string): Promise<{ id: Hex; run: Hex; slot: number }[]>
 }
 
 const idsSchema = z.array(z.object({ id: hex }))
+const itemsSchema = z.array(z.object({ id: hex, run: hex, slot: z.int() }))
 const selectedSchema = z.tuple([z.object({ selected: z.int(), dismissed: z.int() })])
 
 /** Implements `OpenItemStore` in Postgres. */
@@ -39,12 +42,19 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
     )
     return selected > total ? null : dismissed
   },
+  async openItemsWithKey(deployments, key) {
+    return itemsSchema.parse(
+      await db.$queryRaw`select deployment_id as id, run_id as run, slot from open_item
+        where deployment_id = any(${deployments}::text[]) and closed_ms is null and key = ${key}`,
+    )
+  },
   async changedOpenItems() {
+    const isWork = Prisma.sql`closed_ms is null and key is distinct from ${SETTINGS_LOST}`
     // The recursion is a loose index scan: it reads one entry for each deployment, however many items that has.
     const rows = await db.$queryRaw`with recursive affected(deployment_id) as (
-          select min(deployment_id) from open_item where closed_ms is null
+          select min(deployment_id) from open_item where ${isWork}
           union all
-          select (select min(deployment_id) from open_item where closed_ms is null and deployment_id > affected.deployment_id)
+          select (select min(deployment_id) from open_item where ${isWork} and deployment_id > affected.deployment_id)
           from affected where deployment_id is not null)
         select d.id from affected full join (
           select deployment_id from incident where ended_ms is null and subject = ${OPEN_ITEMS_SUBJECT}) recorded using (deployment_id)

@@ -103,6 +103,11 @@ export const CAUSES = {
     'Find out why the rate rose. If it is right, confirm the source again.',
   ),
   events_skipped: degraded(atOnce('No more events are skipped.'), 'No run is made for them.', OPEN_RUN),
+  settings_lost: degraded(
+    { noneBecause: 'The recovery itself says so, and the alert channel is among the lost settings.' },
+    'No alert is sent, and gas spending has no limit.',
+    'Add a channel, and ask an admin for a budget.',
+  ),
   check_failed: degraded(afterMinutes(10, 'The check works again.'), 'A fault there would go unnoticed.', 'Ask an admin to look into it.'),
 
   // The next run is due soon, so one failure alerts only an owner whose threshold is 1.
@@ -111,11 +116,6 @@ export const CAUSES = {
     atOnce('An admin has confirmed the restore.', 'restore_unconfirmed'),
     'What was paused or revoked since then may be active again.',
     'Pause this deployment if it should not run. An admin must confirm the restore.',
-  ),
-  settings_lost: advice(
-    { noneBecause: 'The recovery itself says so, and the alert channel is among the lost settings.' },
-    'No alert is sent, and gas spending has no limit.',
-    'Add a channel, and ask an admin for a budget.',
   ),
   fork_gas_low: advice(atOnce('The warning about gas no longer applies.'), 'Writes may fail after the fork.', 'Deploy a new version.'),
   answer_gas_low: advice(atOnce('Answers have enough gas again.'), 'Requests may go unanswered.', 'Deploy a new version.'),

@@ -22,7 +22,7 @@ import { checkSecrets } from '../checks/check-secrets'
 import { checkSignatureSupport } from '../checks/check-signature-support'
 import { checkTerms } from '../deploy'
 import type { CaseDeps } from '../deps'
-import { lostWorkOf } from './plan-losses'
+import { lostSettingsRun, lostWorkOf } from './plan-losses'
 import type { TransferPlan } from './plan-transfer'
 import type { RecallDeps } from './recall-owner'
 
@@ -88,6 +88,7 @@ export async function applyTransfer(
   const bundle = readBundle(bundleText, terms.bundleId)
   const trigger = triggerOf(bundle.content, deps.catalogue, id)
   const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
+  const place = (what: string) => ({ deployment: id, version: n, name: `recovered/${what}/${signed.act.move}`, atMs })
   const isApplied = await commitAct(deps, {
     ...{
       signed,
@@ -102,7 +103,7 @@ export async function applyTransfer(
       recalled: { instance: deployment.instance, nonce: deployment.nonce, founders: deployment.founders ?? [], signedAct, accounts },
       keyChanges: deployment.keyChanges,
       seals: losses.seals,
-      lostWork: lostWorkOf(losses, { deployment: id, version: n, name: `recovered/queue/${signed.act.move}`, atMs }),
+      lostWork: [existing ? [] : lostSettingsRun(place('settings')), lostWorkOf(losses, place('queue')) ?? []].flat(),
       paydaysFromMs: losses.paydaysFromMs,
       backfillFromMs: offer.backfillFromMs,
       wokenBy: trigger?.watch ?? null,

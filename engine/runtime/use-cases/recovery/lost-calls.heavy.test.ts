@@ -63,7 +63,8 @@ async function startRelayer(home: TestHome) {
 
 async function itemsOf({ installation }: TestHome) {
   const client = new pg.Pool({ connectionString: installation.engine.settings.databaseUrl })
-  return (await client.query('select * from open_item where closed_ms is null order by reason').finally(() => client.end())).rows
+  const lostWork = "select * from open_item where closed_ms is null and key is distinct from 'settings_lost' order by reason"
+  return (await client.query(lostWork).finally(() => client.end())).rows
 }
 const callsOf = async (home: TestHome) => (await itemsOf(home)).filter(({ kind }) => kind === 'call')
 const openOrders = async (home: TestHome) => (await callsOf(home)).map(({ reason }) => Number(/\((\d+)\)/.exec(reason)[1]))

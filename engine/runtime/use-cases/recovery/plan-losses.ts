@@ -1,8 +1,9 @@
-import type { ActChange, RecalledDeployment } from '../../../interfaces'
+import type { ActChange, NewRun, RecalledDeployment } from '../../../interfaces'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import { quorumOfTerms } from '../../../protocol/deploy/terms'
-import { lostWorkRun } from '../../../protocol/record/lost-work'
+import { SETTINGS_LOST } from '../../../protocol/health/open-items'
+import { lostWorkRun, triggerItem } from '../../../protocol/record/lost-work'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { hashCiphertexts } from '../../../protocol/sealing/ciphertexts'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
@@ -64,4 +65,14 @@ export function lostWorkOf({ offer: { repeatFromMs }, eventsLostMs, failures }: 
     reason: `Events that had not run by ${formatTime(eventsLostMs)} may be lost, up to the recovery. Versions before 0.4.0 do not record where to continue.`,
     remedy: 'Check these events in an explorer, and do their work another way.',
   })
+}
+
+/** Builds the open item of a deployment that is new on this installation. `lostSettingsCheck` removes it once nothing is missing. */
+export function lostSettingsRun(place: Parameters<typeof lostWorkRun>[0]): NewRun {
+  const why = {
+    code: 'settings_lost',
+    reason: 'The deployment was recovered from its nodes, which keep neither alert channels nor gas budgets.',
+    remedy: 'Set both up again, which closes this item. Dismiss it if you want to do without one.',
+  }
+  return { ...lostWorkRun(place, why), openItems: [{ ...triggerItem(why), key: SETTINGS_LOST }] }
 }

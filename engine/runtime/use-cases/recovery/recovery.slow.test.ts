@@ -163,7 +163,7 @@ test('a transferred deployment is upgraded with evidence that verifies, moves ba
   expect((await back.list()).deployments).toEqual([])
 })
 
-test('a transferred deployment opens a chain with its first installation’s id and founders, and is reminded of lost settings', async () => {
+test('a transferred deployment opens a chain with its first installation’s id and founders, and has an item for lost settings', async () => {
   const first = await start()
   const miner = minerOf(base.installation.anvil.url)
   const snapshot = await miner.snapshot()
@@ -178,18 +178,22 @@ test('a transferred deployment opens a chain with its first installation’s id 
   await upgradeTo(next, id, graph, secondGeneration(operators.slice(2)))
   expect(await runOnce(next, id)).toMatchObject({ status: 'settled', prepared: { targets: { write: [{ setVersion: 1 }] } } })
 
-  async function reminders({ deps }: TestHome, daysLater = 0) {
-    const clock = { ...deps.clock, nowMs: () => deps.clock.nowMs() + daysLater * 86_400_000 }
-    const readings = await lostSettingsCheck.plan({ ...deps, clock }, await deps.store.deploymentActivity([id]), 'full')
+  const { store } = next.deps
+  const items = ({ deps }: TestHome) => deps.store.openItemKeys(id, 'settings_lost')
+  async function scan(scope = 'full', daysLater = 0) {
+    const clock = { ...next.deps.clock, nowMs: () => next.deps.clock.nowMs() + daysLater * 86_400_000 }
+    const readings = await lostSettingsCheck.plan({ ...next.deps, clock }, await store.deploymentActivity([id]), scope)
     return (await Promise.all(readings.map((reading) => reading.read([])))).flat().map(({ headline }) => headline)
   }
-  expect(await reminders(first)).toEqual([])
-  expect(await reminders(next, 6)).toEqual(['This recovered deployment has no alert channel and no gas budget.'])
-  expect(await reminders(next, 8)).toEqual([])
+  expect([await items(first), await items(next)]).toEqual([[], ['settings_lost']])
+  expect(await scan('full', 8)).toEqual(['This recovered deployment has no alert channel and no gas budget.'])
+  // No work is lost, so the deployment is not failing, and the alert about open items is left for a real one.
+  expect([(await store.deploymentActivity([id]))[0].openItems, await store.changedOpenItems()]).toEqual([null, []])
   await next.installation.engine.putDestination(owner.key, null, { channel: 'webhook', url: base.installation.source.origin })
-  expect(await reminders(next)).toEqual(['This recovered deployment has no gas budget.'])
-  await next.deps.store.saveGasBudget({ chain: 'eip155:31337', kind: 'all', subject: '', weiPerDay: 1n }, 0)
-  expect(await reminders(next)).toEqual([])
+  expect(await scan()).toEqual(['This recovered deployment has no gas budget.'])
+  await store.saveGasBudget({ chain: 'eip155:31337', kind: 'all', subject: '', weiPerDay: 1n }, 0)
+  expect([await scan('page'), await items(next)]).toEqual([[], ['settings_lost']])
+  expect([await scan(), await items(next)]).toEqual([[], []])
 })
 
 test('a deployment that was upgraded while paused arrives paused with its new terms, and a closed one is not offered', async () => {
