@@ -59,14 +59,16 @@ async function runTrial(entry: Entry, runId: string): Promise<void> {
   const known = entry.trial
   entry.runId = runId
   entry.notBeforeMs = Number.POSITIVE_INFINITY
-  entry.trial = { ...known, state: 'running' }
+  // A repeat keeps the state `tried`, because any other one opens the checklist’s item.
+  const isRepeat = known.state === 'tried'
+  if (!isRepeat) entry.trial = { ...known, state: 'running' }
   try {
     const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
     const found = replySchema.parse(await reply.json()) ?? known
     const deciding = [...new Set([...known.deciding, ...found.deciding])].sort()
     entry.trial = { deciding, untried: known.untried.filter((name) => found.untried.includes(name)), state: 'tried' }
   } catch (error) {
-    entry.trial = { ...known, state: 'failed', code: problemOf(error).code }
+    entry.trial = { ...known, state: isRepeat ? 'tried' : 'failed', code: problemOf(error).code }
   }
   entry.notBeforeMs = Date.now() + Math.min(MAX_RETRY_MS, RETRY_MS * 2 ** entry.attempts++)
 }

@@ -23,6 +23,9 @@ const ready = {
 
 const on = (part: Partial<ChecklistChain>): Change => ({ chains: [{ ...chain, ...part }] })
 const gas = (daysLeft: number | null) => on({ gas: { ...relayer, daysLeft: daysLeft ?? 14, hasRate: daysLeft !== null } })
+const untried = (state: ChecklistFacts['sources']['trial']['state'], isDemo = false): Change => ({
+  sources: { ...ready.sources, isDemo, trial: { deciding: [], untried: ['a.example'], state } },
+})
 const notDone = (change: Change) => checklistOf({ ...ready, ...change }, []).filter(({ state }) => state !== 'done')
 
 test.each<[string, string, Change]>([
@@ -36,6 +39,10 @@ test.each<[string, string, Change]>([
   ['demo data', 'sources', { sources: { ...ready.sources, isDemo: true } }],
   ['an unconfirmed pay list', 'sources', { unconfirmedLists: ['pay'] }],
   ['a source without guards', 'sources', { sources: { ...ready.sources, unguarded: ['api.example.com'] } }],
+  ['sources that have no run to be tried with', 'sources', untried('no-run')],
+  ['sources that are being tried', 'sources', untried('running')],
+  ['a failed trial', 'sources', untried('failed')],
+  ['a source in which the trial has found no number', '', untried('tried')],
   ['a lost source', 'sources', { sources: { ...ready.sources, lost: 1 } }],
   ['simulated workers', 'operators,approvers', { operators: null }],
   ['three operators', 'operators', { operators: { ...ready.operators, count: 3 } }],
@@ -76,6 +83,11 @@ test('a new feed’s gas can be done, but its duration is not promised', () => {
   const items = checklistOf({ ...ready, ...on({ gas: { ...relayer, isKnown: false } }) }, [])
   const summary = 'It lasts 14 days, or less if a new deployment writes more often.'
   expect(items.find(({ id }) => id === 'gas')).toMatchObject({ state: 'done', summary })
+})
+
+test('a trial that is repeated after a restart does not end the waiver of another risk', () => {
+  const waiver = { item: 'sources', risks: [{ key: 'demo', severity: 0 }], reason: 'A testnet', by: null, atMs: 0 }
+  expect(checklistOf({ ...ready, ...untried('running', true) }, [waiver]).find(({ id }) => id === 'sources')?.state).toBe('waived')
 })
 
 describe('sources that are contracts', () => {

@@ -91,11 +91,12 @@ export function checkSources({ sources, chains, unconfirmedLists = [] }: Checkli
         'Workers cannot verify its trigger, so this installation could make up a message.',
         'Have the sender sign with a private key, and enter the public key in the trigger.',
       ),
-  ]
+  ].filter((one) => one !== false)
   return {
     done: count === 0 ? 'It fetches no data.' : independence.verdict,
     notes: independence.notes,
-    findings: findings.filter((one) => one !== false),
+    // The trial is repeated after every restart. Beside other findings, waiting for it would end their waiver each time.
+    findings: findings.length > 0 ? findings : independence.pending,
   }
 }
 

@@ -20,7 +20,7 @@ function nameSome(names: readonly string[]): string {
 }
 
 /** Names the sources that can move a written value alone. A contract’s own rate is no finding, because no second source exists for it. */
-export function checkIndependence(facts: Facts): { verdict: string; findings: Finding[]; notes: string[] } {
+export function checkIndependence(facts: Facts): { verdict: string; findings: Finding[]; notes: string[]; pending: Finding[] } {
   const { trial, roles: { contracts = [], quotes = [] } = {} } = facts.sources
   const { deciding, untried, state, code } = trial
   const ofKind = (wanted: string) => deciding.filter((name) => contracts.some(({ provider, kind }) => provider === name && kind === wanted))
@@ -52,14 +52,16 @@ export function checkIndependence(facts: Facts): { verdict: string; findings: Fi
       : []),
     ...describeChains(facts),
   ]
-  // A missing trial is no finding, because scripts that read the checklist right after deploying would start to fail.
+  const unknown = `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`
+  // What a finished trial leaves out is no finding, because some sources never give a number, such as a randomness beacon.
+  const pending = untried.length > 0 && state !== 'tried' ? [finding('untried', unknown, UNTRIED_REMEDIES[state])] : []
   const verdict =
     untried.length > 0
-      ? `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}. ${UNTRIED_REMEDIES[state]}`
+      ? `${unknown} ${UNTRIED_REMEDIES[state]}`
       : rates.length > 0
         ? 'No written value depends on a single market or API.'
         : 'No written value depends on a single source.'
-  return { verdict, findings, notes }
+  return { verdict, findings, notes, pending }
 }
 
 function describeChains({ sources: { roles, chainNames = {} }, chains }: Facts): string[] {
