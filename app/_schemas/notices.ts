@@ -39,6 +39,7 @@ export const noticePlaceSchema = z.object({
   problem: z.string().nullable(),
   /** How many consecutive failed runs raise an alert. */
   failures: z.int(),
+  warning: z.string().optional().meta({ description: 'Only in the reply to PUT: its keys would travel unencrypted.' }),
 })
 export type NoticePlace = z.output<typeof noticePlaceSchema>
 export const noticePlaceListSchema = z.object({ owner: ownerKeySchema, places: z.array(noticePlaceSchema) })

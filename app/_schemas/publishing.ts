@@ -33,6 +33,7 @@ export const publishingStoreSchema = z.object({
   host: z.string(),
   gateway: z.string().nullable(),
   updatedMs: timeMs,
+  warning: z.string().optional().meta({ description: 'Only in the reply to PUT: its keys would travel unencrypted.' }),
 })
 export type PublishingStore = z.output<typeof publishingStoreSchema>
 export const ownerStoreSchema = z.object({ owner: ownerKeySchema, store: publishingStoreSchema.nullable() })

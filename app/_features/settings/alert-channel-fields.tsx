@@ -1,12 +1,11 @@
+import { channelWarning } from '@/app/_format/plain-http'
 import { ConcealedInput } from '@/app/_ui/controls/concealed-input'
 import { Field } from '@/app/_ui/controls/field'
 import { Select } from '@/app/_ui/controls/select'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { type AlertChannelForm, type Channel, FIELDS } from './alert-channel-form'
 import { alertChannelTexts as texts } from './alert-channel-texts'
-import { plainHttpWarning } from './plain-http'
 
-const UNENCRYPTED = 'Anyone on the network path can read the alerts and the password.'
 const CHANNELS = (['email', 'slack', 'discord', 'telegram', 'webhook'] as const).map((value) => ({ value, label: texts.channels[value] }))
 const SECURITIES = (['starttls', 'tls', 'none'] as const).map((value) => ({ value, label: texts.securities[value] }))
 
@@ -31,7 +30,7 @@ export function AlertChannelFields({ form, missing, onChange }: AlertChannelFiel
             key={name}
             label={texts.fields[name]}
             error={missing === name ? texts.missing : undefined}
-            warning={name === 'url' ? plainHttpWarning(form.url) : undefined}
+            warning={name === 'url' ? channelWarning(form) : undefined}
           >
             <Input
               mono
@@ -44,7 +43,7 @@ export function AlertChannelFields({ form, missing, onChange }: AlertChannelFiel
         )
       })}
       {form.channel === 'email' && (
-        <Field label={texts.security} warning={form.security === 'none' ? UNENCRYPTED : undefined} reserveError={false}>
+        <Field label={texts.security} warning={channelWarning(form)} reserveError={false}>
           <Select value={form.security} options={SECURITIES} onValueChange={(security) => onChange({ security })} />
         </Field>
       )}

@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { uploadWarning } from '@/app/_format/plain-http'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import { AlertChannelFields } from './alert-channel-fields'
 import { type AlertChannelForm, emptyChannelForm } from './alert-channel-form'
-import { uploadWarning } from './publishing/store-dialog'
 import { STORE_FIELDS } from './publishing/store-form'
 
 test.each<[Partial<AlertChannelForm>, boolean]>([
@@ -25,6 +25,6 @@ test.each<[Partial<AlertChannelForm>, boolean]>([
 
 test('every URL that a store uploads to gets the warning, and its gateway does not', () => {
   const names = Object.values(STORE_FIELDS).flatMap((fields) => fields.map(({ name }) => name))
-  const warned = names.filter((name) => uploadWarning(name, { [name]: 'http://store.invalid' }))
+  const warned = names.filter((name) => uploadWarning(name, 'http://store.invalid'))
   expect(warned).toEqual(['nodeUrl', 'pinataUrl', 'url', 'lighthouseUrl', 'bundlerUrl'])
 })

@@ -1,3 +1,4 @@
+import { channelWarning } from '@/app/_format/plain-http'
 import type { DeploymentNotice, NoticePlace, RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { noticeSchema } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
@@ -19,7 +20,10 @@ export async function listNoticePlaces(_: unknown, request: Request): Promise<Ro
 export const putNoticePlace = async (
   { params: { of }, body }: RouteCall<typeof routes.putNoticePlace>,
   request: Request,
-): Promise<NoticePlace> => installation().putDestination(await requireOwner(request), deploymentOf(of), body, appUrlOf(request))
+): Promise<NoticePlace> => ({
+  ...(await installation().putDestination(await requireOwner(request), deploymentOf(of), body, appUrlOf(request))),
+  warning: channelWarning(body),
+})
 
 /** The URL at which the caller reaches the app. Only the caller’s own alerts link to it, so a forged header misleads nobody else. */
 function appUrlOf({ headers, url }: Request): string | undefined {

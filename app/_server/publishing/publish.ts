@@ -1,4 +1,5 @@
 // Whoever sets the store decides where evidence goes, so every change needs a session that covers publishing.
+import { uploadWarning } from '@/app/_format/plain-http'
 import { requireOwner, requireOwnerOfPublishing } from '../access/owner-session'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
@@ -12,7 +13,9 @@ export async function getPublishingStore(_: unknown, request: Request): Reply<'g
 
 /** Sets or replaces the signed-in owner’s store. */
 export async function putPublishingStore({ body }: Call<'putPublishingStore'>, request: Request): Reply<'putPublishingStore'> {
-  return installation().putPublishingStore(await requireOwnerOfPublishing(request), body)
+  const store = await installation().putPublishingStore(await requireOwnerOfPublishing(request), body)
+  const [warning] = Object.entries(body).flatMap(([setting, value]) => uploadWarning(setting, value) ?? [])
+  return { ...store, warning }
 }
 
 /** Removes the signed-in owner’s store. */

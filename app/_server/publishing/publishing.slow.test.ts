@@ -49,6 +49,13 @@ beforeEach(async () => {
 })
 afterAll(() => team.close().finally(service.close))
 
+test('the reply to a store that is reached over plain HTTP has a warning', async () => {
+  // Saving a store sends no request, and nothing is queued for it.
+  const warningOf = async (body: object) => (await ada.does('putPublishingStore', { body })).warning
+  expect(await warningOf({ to: 'ipfs', nodeUrl: 'http://store.invalid' })).toContain('path to store.invalid')
+  expect(await warningOf(service.config)).toBeUndefined()
+})
+
 test('a store’s key is in no reply, audit entry or list of secrets, and a wrong store is refused', async () => {
   const replies = [await ada.does('getPublishingStore'), await ada.does('listSecrets'), await root.does('listAudit')]
   expect(replies[0].store).toEqual({ to: 'ipfs', service: 'pinata', host: service.host, gateway: GATEWAY, updatedMs: expect.any(Number) })

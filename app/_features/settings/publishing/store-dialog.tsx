@@ -6,21 +6,17 @@ import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { useWallet, type WalletAccount } from '@/app/_features/wallet'
 import { asOwner } from '@/app/_features/wallet/as-owner'
+import { uploadWarning } from '@/app/_format/plain-http'
 import type { PublishingStore } from '@/app/_schemas'
 import { ConcealedInput } from '@/app/_ui/controls/concealed-input'
 import { Field } from '@/app/_ui/controls/field'
 import { Select } from '@/app/_ui/controls/select'
 import { TextInput } from '@/app/_ui/controls/text-input'
-import { plainHttpWarning } from '../plain-http'
 import { kindOf, requestOf, STORE_FIELDS, type StoreKind, type StoreValues } from './store-form'
 import { publishingTexts } from './texts'
 
 const texts = publishingTexts.store
 const KINDS = (['pinata', 'kubo', 's3', 'filecoin', 'arweave'] as const).map((value) => ({ value, label: publishingTexts.stores[value] }))
-
-/** Warns of a URL that uploads would reach unencrypted. The gateway is only linked to, and gets no key. */
-export const uploadWarning = (name: keyof StoreValues, values: StoreValues): string | undefined =>
-  /url$/i.test(name) ? plainHttpWarning(values[name]) : undefined
 
 /** Sets the store to which the owner publishes, replacing `current` as a whole. */
 export function StoreDialog({ current, onClose }: { current: PublishingStore | null; onClose: () => void }) {
@@ -72,7 +68,7 @@ export function StoreDialog({ current, onClose }: { current: PublishingStore | n
             help={help}
             optional={isOptional}
             error={error}
-            warning={uploadWarning(name, values)}
+            warning={uploadWarning(name, values[name])}
             reserveError={false}
           >
             <Input
