@@ -21,6 +21,7 @@ export const runSummarySchema = z.object({
   version: z.int(),
   status: runStatusSchema,
   reason: z.string(),
+  titledReason: z.string().optional().meta({ description: 'Present if `reason` names bricks by their ids: the same with their titles.' }),
   result: z.string().optional().meta({ description: 'What the run did or did not do, in one line for people. Its wording may change.' }),
   /** The agreed number as a decimal, for lists and charts; absent when the run agreed on none. */
   amount: z.string().optional(),

@@ -11,7 +11,7 @@ import { startDryRun } from './lazy-run-dry'
 
 /** A past run that did not succeed, as the editor reports it. */
 export interface PastFailure {
-  run: Pick<Run, 'id' | 'number' | 'reason' | 'failedStep'>
+  run: Pick<Run, 'id' | 'number' | 'reason' | 'titledReason' | 'failedStep'>
   status: FailureStatus
   isReplayed: boolean
   /** Whether the editor shows a copy of the version that ran, because the workflow has been edited since. */

@@ -38,7 +38,7 @@ export function PastFailureBar({ failure }: { failure: PastFailure }) {
       <CircleAlert size={14} aria-hidden="true" className="mt-1.25 shrink-0 text-bad" />
       <div className="flex min-w-0 flex-1 flex-wrap items-start gap-x-4">
         <p className="wrap-anywhere my-0.75 line-clamp-3 min-w-0 flex-1 max-md:basis-full" title={run.reason}>
-          <span className="font-strong text-bad">{texts.title(failure)}</span> {capitaliseReason(run.reason)}
+          <span className="font-strong text-bad">{texts.title(failure)}</span> {capitaliseReason(run.titledReason ?? run.reason)}
         </p>
         {!isReplayed && <p className="py-0.75 text-ink-2">{texts.notReplayed}</p>}
         {hasNewerDraft && (

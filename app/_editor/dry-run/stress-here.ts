@@ -1,6 +1,7 @@
 import { bricks } from '@/bricks'
 import { catalogueOf, type DryRunOverrides, type Graph, type StressResult, stressTest, withPinsOf } from '@/engine/core'
 import { newId } from '../../_client/new-id'
+import { nameStressResult } from './name-stress-result'
 import { openRequestProxy } from './request-proxy'
 
 /** A stress test to be run. Plain JSON. */
@@ -17,6 +18,7 @@ export function stressInCurrentThread({ graph, given }: StressRequest, origin: s
     proxy
       .nowMs()
       .then((nowMs) => stressTest({ ...input, nowMs }))
+      .then((result) => nameStressResult(result, graph, input.catalogue))
       .then(resolve, reject)
   })
 }

@@ -64,7 +64,7 @@ export function ClearedRun({
         </div>
       </section>
       {!run.withheld && <RunPublications run={run} hasEnded />}
-      <EndNotice view={view} messageOnly={run.messageOnly} />
+      <EndNotice view={view} run={run} />
       <RunPayments run={run} />
       <GroupFeeds run={run} chains={chains} />
       {view.agreement && (

@@ -1,4 +1,5 @@
 import { CircleAlert, CircleSlash, TriangleAlert } from 'lucide-react'
+import type { Run } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { cx } from '@/app/_ui/cx'
 import { docsHref } from '@/app/_ui/docs-href'
@@ -16,9 +17,11 @@ const STATUS_STYLES = {
 } as const
 
 /** Explains why a run wrote nothing, or not everything, and what to do. Renders nothing for a settled run. */
-export function EndNotice({ view: { status }, messageOnly }: { view: RunView; messageOnly?: boolean | undefined }) {
+export function EndNotice({ view: { status }, run }: { view: RunView; run: Run }) {
   if (status.kind !== 'ended' || status.end === 'settled') return null
   const { Icon, tone } = STATUS_STYLES[status.end]
+  // The view follows events, so it can be newer than `run`.
+  const reason = (run.reason === status.reason && run.titledReason) || status.reason
   const code = 'code' in status ? status.code : undefined
   const remedy = 'remedy' in status ? status.remedy : undefined
   return (
@@ -27,9 +30,9 @@ export function EndNotice({ view: { status }, messageOnly }: { view: RunView; me
       <div className="min-w-0 flex-1 text-xs">
         <div className="flex flex-wrap items-baseline justify-between gap-x-4">
           <p className="text-sm">
-            <span className={cx('font-strong', tone)}>{labelOfStatus(status.end, messageOnly).text}.</span>{' '}
+            <span className={cx('font-strong', tone)}>{labelOfStatus(status.end, run.messageOnly).text}.</span>{' '}
             <span className="wrap-anywhere inline-block">
-              <LongReason reason={status.reason} />
+              <LongReason reason={reason} />
             </span>
           </p>
           {code !== undefined && (

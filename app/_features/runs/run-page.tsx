@@ -169,7 +169,7 @@ export function RunBody({
       {view.missing.length > 0 && view.status.kind !== 'gapped' && (
         <StaleBanner text={runTexts.incomplete(view.missing.length)} onRetry={query.retry} />
       )}
-      <EndNotice view={view} messageOnly={run.messageOnly} />
+      <EndNotice view={view} run={run} />
       <WaitNotice run={run} />
       <MissingNotice run={run} />
       <RunPayments run={run} />

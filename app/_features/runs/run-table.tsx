@@ -159,7 +159,10 @@ const DeploymentLink = ({ run }: Row) => (
 
 const State = ({ run }: Row) => <Badge tone={labelOfSummary(run).tone}>{labelOfSummary(run).text}</Badge>
 
-const Reason = ({ run: { status, result, reason, sighting, retryOf, queued }, isPaying }: Row & { isPaying: boolean }) => (
+const Reason = ({
+  run: { status, result, reason, titledReason = reason, sighting, retryOf, queued },
+  isPaying,
+}: Row & { isPaying: boolean }) => (
   <div className="wrap-anywhere">
     {status !== 'skipped' && (
       <span className="block font-medium" title={reason}>
@@ -171,7 +174,7 @@ const Reason = ({ run: { status, result, reason, sighting, retryOf, queued }, is
     {/* The reason of a settled retry only repeats the line above. */}
     {!((retryOf || (isPaying && result)) && status === 'settled') && (
       <span className="line-clamp-3 text-ink-2 max-sm:line-clamp-4" title={reason}>
-        {queued && reason === '' ? runTexts.queued : capitaliseReason(reason)}
+        {queued && reason === '' ? runTexts.queued : capitaliseReason(titledReason)}
       </span>
     )}
   </div>

@@ -169,6 +169,14 @@ test('saving an alert channel while it is being removed does not deadlock', asyn
   await ada.does('deleteNoticePlace', { params: input.params })
 })
 
+test('the reply to an unencrypted alert channel has a warning', async () => {
+  const params = { of: 'all' }
+  const mail = { channel: 'email', server: new URL(team.source.origin).host, from: 'a@b.invalid', to: ['c@b.invalid'] }
+  const warningOf = async (security: string) => (await ada.does('putNoticePlace', { params, body: { ...mail, security } })).warning
+  expect([await warningOf('none'), await warningOf('tls')]).toEqual([expect.stringContaining('Anyone on the network path'), undefined])
+  await ada.does('deleteNoticePlace', { params })
+})
+
 test('NUL and lone surrogates are refused with the name of their field', async () => {
   const graph = feedGraph(team.source.origin)
   const params = { id: open.workflow, n: '1' }
@@ -280,7 +288,7 @@ describe('replies behind a secret', () => {
   test('are in no answer to another editor', async () => {
     const db = database()
     const quoted = 'balance of Mrs Smith'
-    await db.run.update({ where: { id: keyed.run }, data: { reason: quoted } })
+    await db.run.update({ where: { id: keyed.run }, data: { reason: `select: ${quoted}` } })
     await db.observation.updateMany({ where: { runId: keyed.run }, data: { trace: { quoted } } })
     await db.$executeRaw`update event set data = data || jsonb_build_object('reason', ${quoted}::text) where run_id = ${keyed.run} and type = 'run.ended'`
     await db.failing.create({
@@ -297,7 +305,9 @@ describe('replies behind a secret', () => {
     const { lastSeq: seq } = await db.run.update({ where: { id: keyed.run }, data: { lastSeq: { increment: 1 } } })
     const data = { ...failure, message: quoted, remedy: quoted, revert }
     await db.event.create({ data: { runId: keyed.run, seq, atMs: 1, type: 'settlement.failed', data } })
-    expect(await ada.does('getRun', about('getRun', keyed))).toMatchObject({ reason: quoted, failedDeliveries: [data] })
+    const reasons = { reason: `select: ${quoted}`, titledReason: `JSON select: ${quoted}` }
+    expect(await ada.does('getRun', about('getRun', keyed))).toMatchObject({ ...reasons, failedDeliveries: [data] })
+    expect((await ada.does('listRuns', { query: { deployment: keyed.deployment } })).runs).toContainEqual(expect.objectContaining(reasons))
     expect(await passed(ed, withReplies, keyed, 'replies_withheld')).toEqual([])
     for (const name of reading) expect(await (await ed.send(name, about(name, keyed))).text(), name).not.toContain(quoted)
     expect(await ed.does('getRun', about('getRun', keyed))).toMatchObject({

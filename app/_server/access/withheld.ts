@@ -55,6 +55,7 @@ export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summa
   result: undefined,
   sighting: undefined,
   reason: WITHHELD,
+  titledReason: undefined,
 })
 
 /** Redacts the messages and values of a deployment’s runs. What it wrote to a chain is public. */

@@ -1,6 +1,6 @@
 import type { Brick } from '@/bricks/kit'
 import type { FormField } from '@/bricks/kit/types/form-field'
-import { type BundleContent, findBrick, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
+import { type BundleContent, findBrick, nameBricks, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
 import { listAccounts, type StepAccount, type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
@@ -39,6 +39,8 @@ export interface BundleFacts {
   settlements: BundleContent['settlements']
   /** The steps that write or send something. */
   outputSteps: BundleContent['plan']['steps']
+  /** What pages call each step, by its id. */
+  brickNames: ReadonlyMap<string, string>
   /** The Safes that it makes calls from. */
   accounts: readonly StepAccount[]
 }
@@ -72,6 +74,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
       hosts: content.permissions.hosts,
       settlements: content.settlements,
       outputSteps: content.plan.steps.filter(({ kind }) => kind === 'settle' || kind === 'effect'),
+      brickNames: nameBricks(content.plan.steps, catalogue),
       accounts: listAccounts(content, catalogue),
     })
   }

@@ -64,7 +64,7 @@ export async function toRunSummaries(db: Database, rows: readonly RunRow[]): Pro
   const summaries = rows.map(
     (row): RunSummaryRow => ({
       ...toRunSummary(row),
-      result: results.get(row.id),
+      ...results.get(row.id),
       retryOf: retried.get(row.id),
       ...(messageOnly.has(row.id) && { messageOnly: true }),
       ...(demo.has(row.id) && { usesDemoData: true }),

@@ -35,7 +35,7 @@ export function LastResult({ deployment }: { deployment: Deployment }) {
 /** What `run` delivered and when, or what the deployment waits for, beside the calls that it makes. */
 export function Result({ deployment, run }: { deployment: Deployment; run: RunSummary | undefined }) {
   const calls = [...deployment.targets, ...deployment.substrateTargets]
-  const reason = run && <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.reason)}</p>
+  const reason = run && <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>
   const kind = calls.length === 0 || run?.offChain ? 'message' : 'call'
   return (
     <div className="flex justify-between gap-x-8 gap-y-3 text-xs max-md:flex-col">

@@ -14,7 +14,9 @@ export function Waiting({ deployment, kind }: { deployment: Deployment; kind: Re
         {(status === 'running' ? texts.waitingFor : texts.none)[kind]}
       </p>
       {lastRun?.status === 'skipped' && (
-        <p className="wrap-anywhere line-clamp-4">{texts.next.skipped(formatCount(lastRun.number), capitaliseReason(lastRun.reason))}</p>
+        <p className="wrap-anywhere line-clamp-4">
+          {texts.next.skipped(formatCount(lastRun.number), capitaliseReason(lastRun.titledReason ?? lastRun.reason))}
+        </p>
       )}
       {status === 'running' && (
         <p>

@@ -137,8 +137,9 @@ function LastRun({ deployment: { lastRun, health } }: Row) {
   if (!lastRun) return problem ?? <span className="text-ink-3">{texts.noRun}</span>
   const { text, tone } = labelOfSummary(lastRun)
   // A whole address would fill the two lines before the cause appears.
-  const reason = ((lastRun.status === 'settled' && lastRun.result) || lastRun.reason).replace(/\b0x[0-9a-f]{40}\b/gi, (address) =>
-    shortenId(address, 6, 4),
+  const reason = ((lastRun.status === 'settled' && lastRun.result) || lastRun.titledReason || lastRun.reason).replace(
+    /\b0x[0-9a-f]{40}\b/gi,
+    (address) => shortenId(address, 6, 4),
   )
   return (
     <>
