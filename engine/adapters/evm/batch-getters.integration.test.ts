@@ -5,6 +5,7 @@ import { Fault } from '../../../bricks/kit'
 import { firstChain } from '../../host/start/settings'
 import { assemble } from '../../protocol/settle/assemble'
 import { minerOf } from '../../runtime/testing/saved-chain.fixture'
+import { batchGetters } from './batch-getters'
 import { createEvmChain } from './create-evm-chain'
 import { type Answer, type PublicNode, refuse, startPublicNode } from './public-node.fixture'
 
@@ -63,4 +64,28 @@ test.each<[string, Answer]>([
 test('a node that is over its rate limit gets no single calls', async () => {
   const { results } = await connect(refuse('too many requests', 429))(GETTERS.slice(0, 2))
   expect(results).toEqual([expect.stringMatching(/^chain_/), expect.stringMatching(/^chain_/)])
+})
+
+/** Returns a function that makes two concurrent calls to a node that runs no batch, and gives the number of batches so far. */
+function countBatches(isRevive = false, nowMs = () => 0) {
+  let batches = 0
+  const call = batchGetters({ call: async () => '0x01', tryCall: async () => void batches++, isRevive: async () => isRevive }, nowMs)
+  return async (request = {}, at = undefined) => {
+    await Promise.all([1, 2].map(() => call({ to: MISSING, data: '0xfeaf968c', ...request }, at)))
+    return batches
+  }
+}
+
+test('calls at a block, with gas, with arguments or on pallet-revive are never batched', async () => {
+  const read = countBatches()
+  expect([await read({}, { number: 1n }), await read({ gas: 1n }), await read({ data: pad('0x1') })]).toEqual([0, 0, 0])
+  expect(await countBatches(true)()).toBe(0)
+})
+
+test('a node that ran no batch is offered another after ten minutes', async () => {
+  let nowMs = 0
+  const read = countBatches(false, () => nowMs)
+  const counts = []
+  for (nowMs of [0, 599_999, 600_000]) counts.push(await read())
+  expect(counts).toEqual([1, 1, 2])
 })

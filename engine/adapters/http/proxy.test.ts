@@ -126,3 +126,9 @@ test.each([
   expect(read).toThrow(Object.keys(env)[0])
   expect(read).not.toThrow('hunter2')
 })
+
+test('a proxy that forbids the tunnel is not asked for the host’s other addresses', async () => {
+  const { tunnels, get } = await setUp({}, () => '403 Forbidden\r\n\r\n')
+  await expect(get('http://source.example/')).rejects.toThrow('allow CONNECT to IP addresses')
+  expect(tunnels).toHaveLength(1)
+})

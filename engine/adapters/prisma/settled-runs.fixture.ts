@@ -31,3 +31,20 @@ export async function addSettledRuns(
   await client.query('set session_replication_role = origin')
   return id
 }
+
+let added = 0
+
+/** Inserts a deployment whose one version writes to `contract` on `chain`, with `count` settled runs. Returns its id and those of the runs. */
+export async function addDeployment(client: Client, { count = 0, chain = 'eip155:1', contract = 'feed' } = {}) {
+  const id = await addSettledRuns(client, { name: `deployment ${added++}`, count, nowMs: 1_000, stepMs: 1 })
+  const terms = { targets: { write: [{ chain, contract }] }, committee: { n: 1, minConfidence: 3 } }
+  await client.query(`insert into bundle (cid, text, created_ms) values ($1, '', 0)`, [id])
+  await client.query('insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ($1, 1, $1, $2, 0)', [
+    id,
+    { act: { terms } },
+  ])
+  const { rows } = await client.query<{ id: string; number: number }>('select id, number from run where deployment_id = $1 order by 2', [
+    id,
+  ])
+  return { id, runs: rows.map((run) => ({ ...run, deploymentId: id })) }
+}

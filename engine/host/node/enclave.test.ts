@@ -47,6 +47,7 @@ test.each<[string, object | string]>([
 
 test('private hosts and the operator’s own secrets are refused', async () => {
   await expect(apply(config, { PHAT_ALLOW_HOSTS: '127.0.0.1:80' })).rejects.toThrow('cannot use PHAT_ALLOW_HOSTS')
+  await expect(apply(config, { PHAT_PROXY_GUARD: 'proxy' })).rejects.toThrow('cannot use PHAT_PROXY_GUARD')
   const other = provideFolder(path.join(home, 'other'))
   writeFileSync(other.paths.secrets, '[]')
   await expect(apply(config, {}, other)).rejects.toThrow('secrets.json')

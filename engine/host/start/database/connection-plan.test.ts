@@ -20,3 +20,8 @@ test.each(['12', 'many', '15.5'])('the cap %s is refused with the minimum', (tex
     expect.objectContaining({ code: 'settings_invalid', remedy: expect.stringContaining('at least 13') }),
   )
 })
+
+test('the minimum itself is accepted, and a generous cap gives every share its full size', () => {
+  expect(readConnectionPlan({ PHAT_DB_CONNECTIONS: '13' })).toEqual({ enginePool: 2, journalPool: 1, webPool: 2, jobs: 2 })
+  expect(planConnections(57, 2)).toEqual({ enginePool: 16, journalPool: 2, webPool: 20, jobs: 12 })
+})

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { BLOCK_MS, type NodeView, openLaggingNodes, SUBSTRATE } from './lagging-nodes.fixture'
+import { isTooYoung } from './usual-delay'
 
 const EVM = 'eip155:7331'
 const blocksIn = (minutes: number) => (minutes * 60_000) / BLOCK_MS
@@ -196,4 +197,17 @@ test('a Geth that has no final block after a crash is behind', async () => {
   views[1] = views[0]
   expect(await read()).toBe('node_behind')
   expect(await findBehind('finalized')).toMatchObject([{ reason: expect.stringContaining('has no finalized block') }, { position: 2 }])
+})
+
+test.each([
+  ['eip155:1', 'latest', undefined, 0, false],
+  ['eip155:1', 'finalized', undefined, 120_000, true],
+  ['eip155:1', 'finalized', undefined, 360_000, false],
+  ['eip155:1', 'safe', undefined, 9_999, true],
+  ['eip155:1', 'safe', undefined, 10_000, false],
+  [EVM, 'finalized', undefined, 0, false],
+  [EVM, 'finalized', 59_999, 0, false],
+  [EVM, 'finalized', 60_000, 9_999, true],
+] as const)('on %s, whether a %s block with the usual delay %s is too young at %i ms is %s', (id, tag, usualMs, ageMs, expected) => {
+  expect(isTooYoung({ id }, tag, { usualMs }, ageMs)).toBe(expected)
 })
