@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { bundleOf } from '../analysis/rehearse/record.fixture'
+import { ApiError } from '../sdk/client'
 import { type Graph, graphSchema } from '../workflow/graph/graph'
 import { readCarriedNote, withCarriedNote } from '../workflow/upgrade/carried-note'
 import { carryState } from '../workflow/upgrade/carry-state'
@@ -32,4 +33,11 @@ test('nothing is carried without a note, with --discard-state, or to another bri
   expect(await carry(payoutGraph({ id: 'guard' }), noted)).toBeUndefined()
   expect(await carry(renamed, withCarriedNote(payoutGraph(), [{ id: 'once', formerId: 'pick' }]))).toBeUndefined()
   expect(await carry(payoutGraph(), noted)).toBeUndefined()
+})
+
+test('a workflow that is gone remembers nothing, but one that cannot be read for the moment stops the upgrade', async () => {
+  const draft = { graph: renamed, bundle: bundleOf(renamed), renames: [] }
+  const failing = (retry: boolean) => ({ getWorkflow: () => Promise.reject(new ApiError('failed', 'It failed.', { remedy: '', retry })) })
+  expect(await withCarriedRenames(failing(false), draft, running)).toBeUndefined()
+  await expect(withCarriedRenames(failing(true), draft, running)).rejects.toThrow('It failed.')
 })

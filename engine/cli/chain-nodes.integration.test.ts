@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { LOCAL_SUBSTRATE_CHAIN } from '../../bricks/kit/chains/chain-id'
 import { type Anvil, startAnvil } from '../adapters/evm'
-import { chainNodes } from './chain-nodes'
+import { chainNodes, withGivenNodes } from './chain-nodes'
 
 let anvil: Anvil
 let dir = ''
@@ -53,4 +53,10 @@ describe('the chains that a command may read', () => {
       await expect(nodes()).rejects.toMatchObject({ code: 'settings_invalid' })
     },
   )
+})
+
+it('reads a chain only through the nodes that --rpc gives, and refuses one that gives no chain id', async () => {
+  const configured = ['eip155:1', 'eip155:4242'].map((id) => ({ id, rpcUrls: ['https://configured.invalid'] }))
+  expect(await withGivenNodes(configured, [anvil.url])).toEqual([{ id: 'eip155:4242', rpcUrls: [anvil.url] }, configured[0]])
+  await expect(withGivenNodes(configured, [anvil.url, 'no URL'])).rejects.toThrow('RPC URL 2 of 2')
 })

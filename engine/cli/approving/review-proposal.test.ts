@@ -14,7 +14,7 @@ import { bundleOf, createOwner, feedGraph } from '../../runtime/testing/installa
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { draftReplacement, findOfflineBase } from './draft-replacement'
 import { formatDifference } from './format-difference'
-import { reviewLines } from './print-review'
+import { listWarnings, reviewLines } from './print-review'
 import { readProposalLink } from './proposal-link'
 import { isSameRequest } from './propose'
 import { reviewProposal } from './review-proposal'
@@ -220,4 +220,19 @@ test('a release is reviewed only against the version that it names', async () =>
     reviewProposal({ signed: sign({ action: 'release', nonce: 9, deployment: id, termsNonce, ranges, untilMs: 0 }), running })
   expect(reviewLines(await review(second.act.nonce), undefined).join('\n')).toContain('through the jump limit')
   await expect(review(8)).rejects.toThrow('another version')
+})
+
+test('an approver is warned if the operators take over a state', () => {
+  const differences = [{ path: ['terms', 'carriesState'] }]
+  expect(listWarnings({ act: { action: 'upgrade', terms }, differences })).toEqual([expect.stringContaining('cannot verify')])
+})
+
+test.each([
+  [{ slot: 0 }, /slot 0 of the run \w+ again(?!.*made twice)/],
+  [{ slot: 0, unpaid: true }, /declares it unpaid.*made twice/],
+  [{ slot: -1, paydayMs: Date.UTC(2026, 0, 31) }, /missed payday of 2026-01-31/],
+])('the review of a retry with %j says what it would pay', async (fields, said) => {
+  const signed = sign({ action: 'retry', nonce: 1, deployment: id, run: id, ...fields })
+  const reviewed = await reviewProposal({ signed, running: { signedAct: first, keyChanges, bundle: bundle.text } })
+  expect(reviewLines(reviewed, undefined).join('\n')).toMatch(said)
 })

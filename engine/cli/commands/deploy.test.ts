@@ -5,6 +5,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { feedGraph } from '../../runtime/testing/installation.fixture'
+import * as deploying from '../deploying/deploy-workflow'
+import * as keys from '../deploying/read-key'
 import { command } from './deploy'
 
 it('prints the compiler’s warnings even if the deployment cannot be planned', async () => {
@@ -22,4 +24,20 @@ it('prints the compiler’s warnings even if the deployment cannot be planned', 
   const owner = '5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY'
   await expect(command.run([file, '--url', url, '--dry-run', '--owner', owner])).rejects.toMatchObject({ code: 'reply_unexpected' })
   expect(printed.mock.calls.join().match(/inner_host/g)).toHaveLength(1)
+})
+
+it.each([
+  [[], []],
+  [['--strict'], ['isStrict']],
+  [['--strict', '--dry-run'], []],
+  [['--abandon-feeds'], ['mayAbandonFeeds']],
+  [['--discard-state'], ['mayDiscardState']],
+])('with %j, judges harm by the policy %j', async (args, allowed) => {
+  vi.spyOn(console, 'error').mockReturnValue()
+  vi.spyOn(keys, 'readKey').mockResolvedValue({ owner: '0x01', address: '0x01' })
+  const deploy = vi.spyOn(deploying, 'deployWorkflow').mockRejectedValue(new Error('Stopped.'))
+  const file = 'public/templates/eth-usd-demo.json'
+  await expect(command.run([file, '--url', 'https://phat.invalid', '--key-file', 'key', '--json', ...args])).rejects.toThrow('Stopped.')
+  const [, { mayDiscardState }, { policy }] = deploy.mock.calls[0]
+  expect([Object.keys(policy).filter((name) => policy[name]), mayDiscardState]).toEqual([allowed, policy.mayDiscardState])
 })

@@ -10,6 +10,14 @@ import { readArguments } from './read-arguments'
 const folder = mkdtempSync(join(tmpdir(), 'confirm-entry-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
+async function confirmWith(guards: object, price: number, flags: string[], version?: number) {
+  const graph = feedOf('TKN / USD', { a: sources('USD', [guards], version) }, 'a.value')
+  const file = join(folder, 'response.json')
+  writeFileSync(file, JSON.stringify({ price }))
+  const [source] = readArguments(['feed.json', '--response', file, ...flags]).sources
+  return confirmEntry(graph, chooseInWorkflow(graph, 'a', '1'), source, { network: vi.fn(), nowMs: 0 })
+}
+
 function reconfirm(providers: number, price: number, ...flags: string[]) {
   const guards = Array(providers).fill({ proposedRange: { min: '16', max: '400' } })
   const graph = placeProposedRange(feedOf('TKN / USD', { a: sources('USD', guards) }, 'a.value'), 'a')
@@ -25,4 +33,35 @@ test.each([1, 3])('with %i providers, a new level gets a proposed range only on 
   const { guards } = chooseInWorkflow(graph, 'a', '1').entry
   expect([guards.range, guards.proposedRange]).toEqual([undefined, { min: '0.4', max: '10' }])
   expect((await reconfirm(providers, 0, '--range', 'proposed')).objection).toContain('0 or less')
+})
+
+const fixed = { range: { min: '16', max: '400' } }
+
+test.each([
+  [16, [], undefined],
+  [400, [], undefined],
+  [401, [], /every run would refuse it/],
+  [401, ['--range', '1..500'], undefined],
+  [0, ['--range', '0..500', '--invert'], /cannot be inverted/],
+])('with a fixed range of 16..400, the value %d with %j meets the objection %s', async (price, flags, objection) => {
+  expect((await confirmWith(fixed, price, flags)).objection).toEqual(objection && expect.stringMatching(objection))
+})
+
+test.each([
+  [['--range', 'proposed'], 1, 'needs version 2'],
+  [['--invert'], 1, 'needs version 2'],
+  [['--announced', 'wait'], 1, 'needs version 2'],
+  [['--quote', 'EUR'], 2, 'needs the setting “pair”'],
+])('%j is refused for version %i of Sources without a pair', async (flags, version, message) => {
+  await expect(confirmWith(fixed, 20, flags, version)).rejects.toThrow(message)
+})
+
+test('a source stays inverted when it is confirmed again, unless --no-invert is given', async () => {
+  const { graph } = await confirmWith(fixed, 20, ['--invert'])
+  async function isInverted(...flags: string[]) {
+    const [source] = readArguments(['feed.json', '--response', join(folder, 'response.json'), ...flags]).sources
+    const again = await confirmEntry(graph, chooseInWorkflow(graph, 'a', '1'), source, { network: vi.fn(), nowMs: 0 })
+    return chooseInWorkflow(again.graph, 'a', '1').entry.invert === true
+  }
+  expect([await isInverted(), await isInverted('--no-invert')]).toEqual([true, false])
 })

@@ -7,6 +7,8 @@ import { graphOf, payListSettings } from '../../workflow/compile/safe-calls.fixt
 import { csvOf, LIST_URL, listGraph } from '../../workflow/source/pay-list/pay-list.fixture'
 import { EXIT } from '../command'
 import { command } from '../commands/confirm'
+import { listArgumentsOf, readListChoices } from './list-flags'
+import { readArguments } from './read-arguments'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-list-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -58,4 +60,14 @@ test('a sign reaches Safe calls through a filter on the amount, without a confir
     ['start.run > fetch.run', 'fetch.text > read.value', 'read.value > due.json', 'due.value > agree.value', 'agree.value > pay.items'],
   )
   expect(await paidBy(graph)).toEqual([20, 75])
+})
+
+test.each([
+  [{ currency: ['USD', '$'] }, ['--currency', 'USD,$']],
+  [{ currency: [] }, ['--no-currency']],
+  [{ lineBreak: true }, ['--line-break']],
+  [{ lineBreak: false }, ['--no-line-break']],
+  [{ headerRow: 2, amount: '-net' }, ['--header-row', '2', '--amount=-net']],
+])('the choices %j and the flags %j stand for each other', (choices, args) => {
+  expect([listArgumentsOf(choices), readListChoices(readArguments(['pay.json', ...args]).sources[0].flags)]).toEqual([args, choices])
 })

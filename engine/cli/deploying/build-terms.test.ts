@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { zeroAddress } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { initialForm, readTerms } from '@/app/_editor/deploy/deploy-form'
 import { bricks } from '../../../bricks'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
@@ -12,9 +12,11 @@ import { compile } from '../../workflow/compile/compile'
 import { pack } from '../../workflow/graph/custom/custom.fixture'
 import { type Graph, graphSchema } from '../../workflow/graph/graph'
 import { buildTerms, type TermsInput } from './build-terms'
+import { loadCallGas } from './call-gas'
+import * as deployments from './find-deployment'
 import { formatChange, listChanges } from './list-changes'
-import { readTermsOverrides, TERMS_OPTIONS } from './options'
-import { suggestGroups } from './plan-deployment'
+import { readRename, readTermsOverrides, TERMS_OPTIONS } from './options'
+import { planDeployment, suggestGroups } from './plan-deployment'
 
 const LOCAL = 'eip155:31337'
 const ADDRESS = `0x${'11'.repeat(20)}` as const
@@ -196,4 +198,51 @@ test('an unchanged group keeps its terms while its chain is down', () => {
   const args = ['--target', `${node}=${LOCAL}`, '--group', `${LOCAL}=on`]
   const running = termsFor(args, { chains })
   expect(termsFor(args, { running, chains: [{ ...forked, state: 'down' }] })).toEqual(running)
+})
+
+test.each(['once', 'once=once', 'once=__proto__', 'once=a b'])('--carry-state %s is refused', (text) => {
+  expect(() => readRename(text)).toThrow('new id and its former id')
+  expect(readRename('once=dedupe')).toEqual({ id: 'once', formerId: 'dedupe' })
+})
+
+test('the gas of calls is worked out for an answer, even if no chain asks for it', async () => {
+  const settlements = [...feed.bundle.content.settlements, { ...feed.bundle.content.settlements[0], answer: {} }]
+  expect(await loadCallGas({ bundle: feed.bundle, chains: [local] })).toBeUndefined()
+  expect(await loadCallGas({ bundle: { content: { ...feed.bundle.content, settlements } }, chains: [local] })).toBeDefined()
+})
+
+/** Plans an upgrade of the feed that runs with `running`, on an installation whose quote has these fields. */
+async function planUpgrade(running: DeploymentTerms, args: string[], fields = {}, graph = feed.graph) {
+  vi.spyOn(deployments, 'findDeployment').mockResolvedValue({ id: owner })
+  const version = { name: 'Feed', bundle: feed.bundle, terms: running, signedAct: { act: { owner } }, keyChanges: [] }
+  vi.spyOn(deployments, 'runningVersion').mockResolvedValue(version)
+  const quoted = { bundleId: feed.bundle.id, instance: 'here', owner: { balancePha: 1e6 }, stateVersion: 3, warnings: [], ...fields }
+  const client = {
+    getOwner: async () => ({ nextNonce: 1, nowMs: 0 }),
+    listChains: async () => ({ chains: [local] }),
+    quote: async ({ body }) => (body.calls ? { ...quoted, warnings: [] } : quoted),
+    dryRun: async () => ({ report: { slots: [] } }),
+  }
+  const choices = readTermsOverrides(parseArgs({ args, options: TERMS_OPTIONS }).values)
+  return planDeployment(client, { graph, bundle: feed.bundle, account: { owner: ADDRESS, address: ADDRESS }, choices, renames: [] })
+}
+const onNodes = ['--operator', `Ada=${ADDRESS}`]
+
+test.each([
+  [[], [], true, true],
+  [[], [], false, undefined],
+  [[], ['--state-from', 'empty'], true, undefined],
+  [onNodes, [], true, undefined],
+  [onNodes, ['--state-from', 'stored'], true, true],
+])('an upgrade from %j with %j, whose quote carries state: %s, signs carriesState: %s', async (before, args, carriesState, signed) => {
+  const { act } = await planUpgrade(termsFor(before), [...onNodes, '--stake', '5', ...args], { carriesState })
+  expect(act.terms.carriesState).toBe(signed)
+})
+
+test('an upgrade checks its payment ids with a dry run, unless a request could change its source', async () => {
+  const warnings = [{ code: 'safe_ids_unchecked', message: '', remedy: '' }]
+  const post = { id: 'post', brick: 'http-fetch', version: 5, config: { method: 'POST' }, position: { x: 0, y: 0 } }
+  const warningsOf = async (graph: Graph) => (await planUpgrade(termsFor([]), ['--stake', '5'], { warnings }, graph)).warnings
+  expect(await warningsOf(feed.graph)).toEqual([])
+  expect(await warningsOf({ ...feed.graph, nodes: [...feed.graph.nodes, post] })).toMatchObject(warnings)
 })

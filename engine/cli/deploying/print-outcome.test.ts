@@ -10,3 +10,14 @@ it('counts all warnings, and prints them in the order of their harm', () => {
   expect(count).toBe('5 warnings (1 about broken consumers, 1 about discarded state, 1 about bad data):')
   expect(lines.join().match(/\w+_\w+/g)).toEqual(['feed_left', 'state_discarded', 'scaled_twice', 'inner_host', 'short_history'])
 })
+
+it('still prints the severe warnings with --json', () => {
+  const printed = vi.spyOn(console, 'error').mockReturnValue()
+  const warnings = [{ code: 'demo_data' }, { code: 'safe_repeats', harm: 'state' }, { code: 'feed_left' }].map((one) => ({
+    ...one,
+    message: '',
+    remedy: '',
+  }))
+  printPlan({ terms: {}, changes: [], warnings }, [], { name: 'Feed' }, true)
+  expect(printed.mock.calls.join().match(/\w+_\w+/g)).toEqual(['feed_left', 'safe_repeats'])
+})

@@ -48,3 +48,13 @@ test.each([
       .catch((fault) => fault.code),
   ).toBe(verdict)
 })
+
+test('--strict offers --discard-state only if that accepts every consequence', () => {
+  const warnings = [
+    { code: 'state_restarted', harm: 'state' },
+    { code: 'router_moved', harm: 'consumers' },
+  ]
+  expect(() => refuseHarm({ warnings, terms: {} }, strict)).toThrow(
+    expect.objectContaining({ remedy: expect.stringMatching(/without --strict\.$/) }),
+  )
+})

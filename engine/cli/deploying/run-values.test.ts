@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readRunValues } from './run-values'
+import { changeLines, readRunValues } from './run-values'
 
 const ADDRESS = '5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed'
 const signed = (type: string, value: string) => readRunValues([`nav=${value}`], [{ name: 'nav', type }]).values?.[0]?.value
@@ -28,3 +28,11 @@ it.each([
   ['bool', '1'],
   ['address(evm)', `0x${ADDRESS.replace('aA', 'AA')}`],
 ])('still refuses the %s %s', (type, value) => expect(() => signed(type, value)).toThrow('is not a valid'))
+
+it('compares each typed number that has a current value, and warns only of a large change', () => {
+  const values = Object.entries({ nav: '1000', fee: '100.1', note: '5' }).map(([name, value]) => ({ name, value }))
+  expect(changeLines(values, { nav: '100', fee: '100' })).toEqual([
+    expect.stringMatching(/^nav = 1000\..*WARNING/),
+    expect.stringMatching(/^fee = 100\.1\..*%\.$/),
+  ])
+})
