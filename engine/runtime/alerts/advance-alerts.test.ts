@@ -49,6 +49,11 @@ test.each([
     { 0: 'chain', 1: '', 2: 'chain', 60: 'chain', 61: 'chain' },
     ['0: chain fails', '1: chain recovers', '61: chain fails'],
   ],
+  [
+    'a cause that returns with a new symptom, which its cooldown must not silence',
+    { 0: 'chain', 1: '', 2: 'chain', 3: 'chain feed<chain' },
+    ['0: chain fails', '1: chain recovers', '3: chain fails'],
+  ],
   ['a cause that is already ending', { 0: 'chain?', 1: '' }, []],
 ])('the messages of %s', (_, scans, messages) => {
   expect(play(scans)).toEqual(messages)

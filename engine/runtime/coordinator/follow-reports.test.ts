@@ -1,7 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest'
+import * as due from '../../protocol/schedule/due'
 import * as destinations from '../destinations'
 import * as fence from '../fence/check-calls'
 import * as budget from '../runs/budget'
+import * as origins from '../runs/call-origin'
 import * as outcome from '../runs/outcome'
 import * as state from '../runs/state'
 import { checkUndelivered } from './follow-reports'
@@ -31,4 +33,29 @@ test.each([
   const slot = { state: 'failed', report, failure: { sent, revert: { kind: 'out_of_gas' } } }
   const { events } = await checkUndelivered(deps, { stateUse, run: { version: 1 }, deployment: {} }, [slot])
   expect(events.map(({ type }) => type)).toEqual(expected)
+})
+
+test.each([
+  ['that the fence has let go', 'calls_held', {}, ['run.reopened'], false],
+  ['that the fence still holds', 'calls_held', { hold: 'calls_held' }, [], true],
+  ['that turns out to be a repeat', 'calls_held', { hold: 'call_repeats' }, ['run.reopened'], false],
+  ['that was held as a repeat', 'call_repeats', { stateUse: 'reserved' }, [], false],
+  ['whose slot is taken', 'call_differs', { stateUse: 'reserved', found: { hash: '0x01' } }, [], false],
+  ['that still cannot be compared', 'call_unverified', { found: { failure: { code: 'call_unverified' } } }, [], false],
+  [
+    'that now compares as another',
+    'call_unverified',
+    { found: { failure: { code: 'call_differs' } } },
+    ['settlement.failed', 'run.reopened'],
+    false,
+  ],
+])('the events of a call %s, and whether it waits', async (_, code, { hold, stateUse, found = null }, expected, isWaiting) => {
+  const retries = { isKept: async () => false, wouldSucceed: async () => hold !== 'call_repeats' }
+  destinations.destinationOf.mockReturnValue({ findDelivery: async () => found, retries })
+  fence.findCallHolds.mockResolvedValue(new Map(hold ? [[0, { code: hold }]] : []))
+  vi.spyOn(due, 'triggerOf').mockReturnValue(null)
+  vi.spyOn(origins, 'originOfCall').mockResolvedValue({ isLatestValue: false })
+  const slot = { state: 'failed', report: { slot: 0, chain: 'eip155:7', report: { validUntil: 1n } }, failure: { sent: false, code } }
+  const findings = await checkUndelivered(deps, { stateUse, bundle: {}, run: { version: 1 }, deployment: {} }, [slot])
+  expect([findings.events.map(({ type }) => type), findings.isWaiting]).toEqual([expected, isWaiting])
 })

@@ -73,3 +73,10 @@ test.each([
   expect([...holds.values()].map(({ code }) => code)).toEqual(codes)
   expect(deps.store.matchUnknownCalls).toHaveBeenCalledTimes(matched)
 })
+
+test('a lost call in another slot of the run holds a call, unless that slot still has the same receiver', async () => {
+  const { deps, loaded } = setUp({ fence: down, unknown: [{ ...own, slot: 1, work: '0x00' }] })
+  const holdsWith = async (sibling) => [...(await findCallHolds(deps, loaded, [report, { ...report, slot: 1, ...sibling }])).keys()]
+  expect(await holdsWith({})).toEqual([])
+  expect(await holdsWith({ receiver: '0x88' })).toEqual([0])
+})

@@ -7,7 +7,8 @@ import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { digestOfReport } from '../../protocol/attest/families'
 import { observationHash, stateHash } from '../../protocol/observe/witness'
 import { epochMs } from '../../protocol/schedule/due'
-import { attestAsMember } from './attest'
+import { idOf, resultOrCode } from '../testing/stand-ins.fixture'
+import { attestAsMember, signOnce } from './attest'
 import { evaluateProposal } from './evaluate-proposal'
 import { ACCEPTED, CHAIN, keyAt, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
 import {
@@ -205,4 +206,20 @@ test('a node keeps the state and the proposal of a run with state, and no propos
   expect(await keptAfter(task, 'proposal')).toMatchObject([{ rank: [1, 4], name: run.id, content }])
   expect(await keptAfter(task, 'state')).toMatchObject([{ rank: [1, 4], content: { values: state.values, proof: { epoch: 0 } } }])
   expect(await keptAfter(named, 'proposal')).toEqual([])
+})
+
+test.each([
+  ['the same rows', { pay: [0] }, []],
+  ['other rows', { pay: [0, 1] }, 'bound_elsewhere'],
+  ['no rows', undefined, 'bound_elsewhere'],
+])('a worker that has signed rows of a list is asked for the same set with %s', async (_, dueRows, reply) => {
+  let bound: string
+  async function sign(_run, _worker, binding) {
+    bound ??= binding
+    return { bound, standing: [] }
+  }
+  const signRows = (dueRows) =>
+    signOnce({ run: {}, worker: {}, prepared: {} }, { setHash: idOf(1), dueRows }, [], { journal: { sign }, clock: { nowMs: () => 0 } })
+  await signRows({ pay: [0] })
+  expect(await resultOrCode(signRows(dueRows))).toEqual(reply)
 })

@@ -79,3 +79,36 @@ test.each([
   const parts = await check({ run: null, fromMs: 10, untilMs: 30, cause }, {}, gaps)
   expect(parts).toEqual(isOwed ? [10, 20, 30].map((atMs) => ({ fromMs: atMs, untilMs: atMs })) : [])
 })
+
+test.each([
+  ['that is unpaid', {}, true],
+  ['whose workflow has a condition on the time', { hasTimeCondition: true }, false],
+  ['on which nothing was due', { run: { endedMs: 0, prepared: { committee: { q: 0 } } } }, false],
+])('whether a payday %s shares its item with the times that have its id', async (_, { hasTimeCondition, run = null }, isShared) => {
+  const payments = [{ node: 'pay0', account: {}, keys: [zeroHash] }]
+  vi.spyOn(loadPayday, 'loadPayday').mockResolvedValue({
+    deployment: { id: zeroHash },
+    triggerKey: 'key',
+    paydayMs: 0,
+    bundle,
+    run,
+    payments,
+  })
+  vi.spyOn(owed, 'hasTimeCondition').mockReturnValue(hasTimeCondition)
+  vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({ reports: [], ...skipped() })
+  vi.spyOn(readPayment, 'readPayment').mockResolvedValue(UNPAID)
+  vi.spyOn(item, 'describeMissedPayday').mockResolvedValue({})
+  const { work } = await check({ run: zeroHash, fromMs: 0, untilMs: 0 }, { itemState: async () => null, attestations: async () => [] })
+  expect(work !== null).toBe(isShared)
+})
+
+test('a long range is split into a hundred paydays and the rest', async () => {
+  vi.spyOn(load, 'loadVersion').mockResolvedValue({ bundle })
+  vi.spyOn(owed, 'owedWritesOf').mockReturnValue([{}])
+  vi.spyOn(due, 'triggerOf').mockReturnValue({ next: (afterMs) => afterMs + 1 })
+  const parts = await check({ run: null, fromMs: 1, untilMs: 500, cause: 'delay' })
+  expect(parts.slice(99)).toEqual([
+    { fromMs: 100, untilMs: 100 },
+    { fromMs: 101, untilMs: 500 },
+  ])
+})

@@ -142,3 +142,24 @@ test.each([
   const own = end(text, { results, ...facts }).openItems.filter(({ kind }) => kind === 'trigger')
   expect(own.map(({ reason, remedy }) => `${reason} ${remedy}`).join()).toMatch(expected)
 })
+
+test.each([
+  ['call_differs', true, /declare the call unpaid/],
+  ['call_unverified', true, /declare the call unpaid/],
+  ['run_id_reused', false, /^Unlock it\.$/],
+])('a call that has failed with %s can be signed again: %s', (results, canRetry, remedy) => {
+  expect(end('webhook call', { results }).openItems).toMatchObject([{ canRetry, remedy: expect.stringMatching(remedy) }])
+})
+
+test('a call whose slot is taken counts as made, so no later run makes it', () => {
+  const canRetry = (results) => end('interval counter call', { results, signed: { isReserved: true } }).openItems[0].canRetry
+  expect([canRetry('call_differs'), canRetry('expired')]).toEqual([true, false])
+})
+
+test.each([
+  ['call0', /then run again\.$/],
+  ['other', /runs no steps after the write\.$/],
+])('an item says what becomes of the steps after its write, if a summary follows %s', (after, remedy) => {
+  const signed = { awaitedWrites: ['call0'], retrySteps: [{ after }] }
+  expect(end('webhook call', { results: 'expired', signed }).openItems[0].remedy).toMatch(remedy)
+})

@@ -1,5 +1,8 @@
 import { parseEther, zeroAddress } from 'viem'
 import { expect, test, vi } from 'vitest'
+import * as spending from '../../../protocol/settle/funding'
+import * as readFunds from '../../relayer/funds/read-funds'
+import { NODE_DOWN } from '../../testing/stand-ins.fixture'
 import type { CheckScope, HealthDeps } from './check'
 import { fundsCheck } from './funds'
 
@@ -49,4 +52,29 @@ test.each([
   expect(await causes(scope, [...checked])).toContain('relayer_unfunded')
   state.balanceWei = parseEther('100')
   expect(await causes('page')).toEqual([])
+})
+
+const [LOW, UNFUNDED] = [['relayer_low'], ['relayer_unfunded', 'relayer_low']]
+
+test.each([
+  ['at the low mark', { balance: 100_000n }, []],
+  ['below it', { balance: 99_999n }, LOW],
+  ['that was low, below twice the mark', { balance: 199_999n, previous: LOW }, LOW],
+  ['that was low, at twice the mark', { balance: 200_000n, previous: LOW }, []],
+  ['that just pays for the smallest write', { balance: 50_000n }, LOW],
+  ['that cannot pay for it', { balance: 49_999n }, UNFUNDED],
+  ['that cannot pay for the last write again', { balance: 300_000n, lastGas: 300_001 }, UNFUNDED],
+  ['that has refused this deployment’s write', { balance: 300_000n, shortfalls: [['0x01', 300_001n]] }, UNFUNDED],
+  ['that has refused another’s write', { balance: 300_000n, shortfalls: [['0x02', 300_001n]] }, []],
+  ['of the local chain, below the mark', { balance: 99_999n, local: true }, []],
+  ['without an account', {}, ['relayer_unfunded']],
+  ['that was low, while its chain is down', { balance: 300_000n, previous: LOW, isDown: true }, LOW],
+])('the problems of a relayer %s', async (_, { balance, previous = [], lastGas, shortfalls, local, isDown }, causes) => {
+  const funds = { balance, lowBalance: 100_000n, gasPrice: 1n, shortfalls: new Map(shortfalls), token: { symbol: 'ETH', decimals: 0 } }
+  vi.spyOn(readFunds, 'readFunds').mockResolvedValue(balance ? funds : null)
+  vi.spyOn(spending, 'describeSpending').mockReturnValue('')
+  const chain = { settings: { id: CHAIN, local }, balanceWei() {}, head: async () => (isDown ? Promise.reject(NODE_DOWN) : {}) }
+  const deps = { clock: { monotonicMs: () => 0 }, chains: new Map([[CHAIN, chain]]), substrateChains: new Map() }
+  const [{ read }] = await fundsCheck.plan(deps, [{ id: '0x01', targetChains: [CHAIN], lastGas: { [CHAIN]: lastGas } }], 'full')
+  expect((await read(previous.map((cause) => ({ cause })))).map(({ cause }) => cause)).toEqual(causes)
 })

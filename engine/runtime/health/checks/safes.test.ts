@@ -1,5 +1,6 @@
-import { zeroAddress } from 'viem'
+import { zeroAddress, zeroHash } from 'viem'
 import { expect, test, vi } from 'vitest'
+import * as samples from '../../../contracts/sample-addresses'
 import { chainSubjectOf } from '../../../protocol/health/findings/finding'
 import * as grants from '../../../protocol/settle/safe-grant/grant-findings'
 import * as load from '../../runs/load'
@@ -47,4 +48,22 @@ test.each([
 ])('the excesses %j of version %i', async (keys, version, expected) => {
   vi.spyOn(running, 'readExcesses').mockResolvedValue(keys.map((key) => ({ key })))
   expect(await scan(safeExcessCheck, { version })).toEqual(expected)
+})
+
+test.each([
+  ['a test Safe that has not granted the job', true, { key: 'missing' }, { fix: { kind: 'test_safe' }, alertMs: GRACE_MS }],
+  ['a test Safe that does not exist yet', true, { key: 'invalid' }, { fix: { kind: 'test_safe' }, alertMs: GRACE_MS }],
+  ['a test Safe whose job another deployment has', true, { key: 'taken' }, { remedy: expect.stringContaining('stops the other') }],
+  ['an address that is no Safe', false, { key: 'invalid', remedy: 'Correct it.' }, { remedy: 'Correct it.' }],
+  ['a Safe whose signers can grant the job', false, { key: 'revoked', remedy: 'Sign it.', file: 'setup' }, {}],
+])('the button, the time of the alert and the own remedy of %s', async (_, isTestSafe, difference, expected) => {
+  vi.spyOn(samples, 'isTestSafe').mockReturnValue(isTestSafe)
+  vi.spyOn(load, 'loadVersion').mockResolvedValue({ bundle: {} })
+  vi.spyOn(running, 'accountsOn').mockResolvedValue([{}])
+  vi.spyOn(readSafe, 'readGrantState').mockResolvedValue({})
+  vi.spyOn(grants, 'compareGrant').mockReturnValue([{ ...difference, blocks: true }])
+  const activity = { id: zeroHash, version: 1, changedMs: 0, terms: { targets: { pay: [{ chain: CHAIN, contract: 'safe' }] } } }
+  const [{ read }] = await safeGrantsCheck.plan({ chains: new Map([[CHAIN, { settings: { id: CHAIN } }]]) }, [activity], 'full')
+  const [{ fix, alertMs, remedy }] = await read([])
+  expect({ fix, alertMs, remedy: fix ? undefined : remedy }).toEqual(expected)
 })

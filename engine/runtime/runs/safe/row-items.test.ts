@@ -1,7 +1,7 @@
 import { pad } from 'viem'
 import { expect, test } from 'vitest'
 import { hashCalls } from '../../../protocol/settle/safe-batch/batch'
-import { itemKeysOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { itemKeysOf, jobKeyOf, rowKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { storeRowItems } from './row-items'
 
 const account = { chain: 'eip155:1', safe: pad('0xa1', { size: 20 }), job: pad('0x01') }
@@ -34,4 +34,42 @@ test('the item of a message’s row is replaced or closed only by the same calls
 test('the earlier payment of a reused id does not close its item', async () => {
   const { opened } = await storeMessage([large], [large])
   expect([opened.length, (await storeMessage([], [large], opened)).closed]).toEqual([1, []])
+})
+
+const keyOf = (variant) => rowKeyOf(jobKeyOf(account), small.key, variant)
+const record = { callsHash: hashCalls(small.calls), isFinal: true }
+
+test.each([
+  ['is paid in a final block', { record }, ['closed']],
+  ['is paid in a block that is not final', { record: { ...record, isFinal: false } }, ['paying']],
+  ['is due', { due: [small] }, ['paying']],
+  ['is due with other calls than its item has', { due: [small], variant: hashCalls(large.calls) }, []],
+  ['has left the list unpaid', {}, []],
+  ['is held again', { held: [small] }, ['opened']],
+  ['is marked as done', { record: { ...record, callsHash: '0x00' }, variant: hashCalls(large.calls) }, ['closed']],
+  ['had changed, and is listed as it was paid', { record, variant: 'changed', paid: [small] }, ['closed']],
+  ['had changed, and has left the list', { record, variant: 'changed' }, []],
+  ['has changed again', { record, variant: 'changed', held: [large] }, ['opened']],
+])('the item of a polled row that %s', async (_, { record, variant, due = [], paid = [], held = [] }, expected) => {
+  const key = keyOf(variant)
+  let changes = []
+  function saveRowItems(_run, items, closed, _nowMs, paying) {
+    changes = [
+      ...items.map((item) => (item.key === key ? 'opened' : item.key)),
+      ...(closed.length > 0 ? ['closed'] : paying.map(() => 'paying')),
+    ]
+  }
+  const job = { run: {}, account, list: { describe: () => 'Send' }, openKeys: [key], isUnique: false }
+  await storeRowItems({ store: { saveRowItems }, clock: { nowMs: () => 0 } }, job, {
+    due,
+    paid,
+    held,
+    records: new Map(record ? [[small.key, record]] : []),
+  })
+  expect(changes).toEqual(expected)
+})
+
+test('equal rows without an id each get an item', async () => {
+  const row = { ...small, id: undefined }
+  expect(new Set((await storeMessage([row, row])).opened).size).toBe(2)
 })

@@ -1,0 +1,51 @@
+import { zeroHash } from 'viem'
+import { expect, test, vi } from 'vitest'
+import * as batches from '../../../protocol/settle/safe-batch/batch'
+import { idOf } from '../../testing/stand-ins.fixture'
+import * as outcome from '../outcome'
+import * as names from './batch-names'
+import * as readModule from './read-module'
+import { withUnpaid } from './unpaid-summary'
+
+const [FIRST, SECOND] = [1, 2].map(idOf)
+const FAILED = { kind: 'failed', reason: 'It reverted.' }
+const rowsOf = (count) => Array.from({ length: count }, (_, at) => ({ reason: `Row ${at}.`, remedy: '' }))
+
+test.each([
+  ['a delivered report', { result: { kind: 'delivered' } }, undefined],
+  ['a report that was not due', { result: { kind: 'nothing_due', reason: 'All is paid.' } }, undefined],
+  [
+    'a report whose ids had other calls',
+    { result: { kind: 'nothing_due', reason: 'They differ.' }, review: { mismatch: {} } },
+    'They differ.',
+  ],
+  ['a failed report, of which others have paid a part', {}, 'Not paid: b. It reverted.'],
+  ['a failed report without ids', { keys: [zeroHash] }, 'The calls were not made. It reverted.'],
+  ['a schedule’s failure that has an item already', { hadItem: true }, undefined],
+  ['a message’s failure that has an item already', { hadItem: true, kind: 'message' }, 'Not paid: b. It reverted.'],
+  ['three held rows', { hadItem: true, rows: rowsOf(3) }, 'The list needs your attention. Row 0. Row 1. Row 2.'],
+  [
+    'four held rows beside a payment',
+    { result: { kind: 'delivered', outputs: { summary: 'Paid.' } }, rows: rowsOf(4) },
+    'Paid. Row 0. Row 1. Row 2. The deployment’s page has 1 more open item.',
+  ],
+])('the summary of %s', async (_, { result = FAILED, review, keys = [FIRST, SECOND], hadItem, kind = 'schedule', rows = [] }, summary) => {
+  vi.spyOn(batches, 'batchOf').mockReturnValue({ items: keys.map((key) => ({ key, calls: [] })) })
+  vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({ lists: new Map([['pay', {}]]) })
+  vi.spyOn(readModule, 'readItems').mockResolvedValue({
+    items: [
+      { key: FIRST, state: 'other' },
+      { key: SECOND, state: 'unused' },
+    ],
+  })
+  vi.spyOn(names, 'loadBatchNames').mockResolvedValue({
+    ids: new Map([
+      [FIRST, 'a'],
+      [SECOND, 'b'],
+    ]),
+  })
+  const deps = { store: { hadOpenItem: async () => hadItem, claimRowReports: async () => rows }, chains: new Map([['eip155:1', {}]]) }
+  const loaded = { run: { kind }, bundle: { content: { settlements: [{ node: 'pay', outcomePort: 'summary', account: {} }] } } }
+  const { outputs } = await withUnpaid(deps, loaded, 'pay', result, [{ slot: { report: { chain: 'eip155:1' }, review }, result }])
+  expect(outputs?.summary).toBe(summary)
+})
