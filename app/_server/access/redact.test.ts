@@ -254,3 +254,35 @@ test.each([
   const error = await redactError(faultAt('rpc.example'), { headers: new Headers() })
   expect(Fault.from(error).toJSON()).toEqual(faultAt('[hidden]').toJSON())
 })
+
+test.each(['safe_too_wide', 'enclave_outdated', 'settings_lost'])('no list, page or incident tells a guest of %s', async (cause) => {
+  const findings = [{ cause }, { cause: 'source_gone' }]
+  const deployment = { id: 'plain', health: { findings }, findings, notices: [{ code: cause }] }
+  for (const [name, reply] of [
+    ['getDeployment', deployment],
+    ['listDeployments', { deployments: [{ id: 'plain', health: { findings } }] }],
+    ['getDeploymentStatistics', { incidents: [{ kind: cause }, { kind: 'source_gone' }] }],
+  ] as const) {
+    const shown = async (who: Who) => JSON.stringify(await redact(who, name, reply, 'deployment:plain'))
+    expect(await shown('member')).toContain(cause)
+    expect(await shown('guest')).toContain('source_gone')
+    expect(await shown('guest')).not.toContain(cause)
+  }
+})
+
+test.each([
+  ...['chain_not_followed', 'trigger_failing', 'chain_unreachable', 'chain_down', 'check_failed'].map((cause) => [cause, undefined]),
+  ['source_gone', 'private'],
+])('a guest gets no detail of a finding that may name a node: %s', async (cause, detail) => {
+  const reply = { id: 'plain', health: {}, notices: [], findings: [{ cause, detail: 'private' }] }
+  expect((await redact('guest', 'getDeployment', reply)).findings[0].detail).toBe(detail)
+})
+
+test('results, payments and current values are withheld, and the account to fund is not', async () => {
+  const findings = [{ cause: 'relayer_unfunded', fix: { kind: 'fund' } }]
+  const deployment = { id: 'secret', health: {}, lastRun: { result: 'private' }, currentValues: { nav: 'private' }, findings }
+  const run = { deploymentId: 'secret', result: 'private', payments: ['private'], events: [], failedDeliveries: [], effects: [] }
+  const shown = [await redact('member', 'getDeployment', deployment), await redact('member', 'getRun', run)]
+  expect(JSON.stringify(shown)).not.toContain('private')
+  expect(shown[0].findings).toMatchObject(findings)
+})

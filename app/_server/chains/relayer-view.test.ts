@@ -19,3 +19,12 @@ test('callers share a reading of the funds until it is old or the balance change
   for (const wei of [1n, 2n]) await shareFunds(chain, wei, read, 5_000)
   expect(read).toHaveBeenCalledTimes(3)
 })
+
+test.each([
+  [0n, 0n, true],
+  [9n, 10n, true],
+  [10n, 10n, false],
+])('a balance of %s is low if it is empty or below %s', (wei, lowBalance, low) => {
+  const readings = { funds: { lowBalance, target: 30n, howToFund: 'Send 30.' }, metering: { id: chain.id }, gasPriceWei: null }
+  expect(viewRelayer(chain, holding(wei), readings)).toMatchObject({ low, targetWei: '30', howToFund: 'Send 30.' })
+})

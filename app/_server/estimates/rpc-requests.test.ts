@@ -46,3 +46,11 @@ it.each(['poolA', 'curve', 'vault', 'invertedFeed'] as const)('counts the reques
   // Seven simulated workers run in two threads.
   expect(estimate(graph)[1]?.perRun).toBe(2 * http.requests.filter(({ url }) => url.startsWith('chain:')).length)
 })
+
+it.each([
+  [1, 8],
+  [2, 16],
+])('a chain with %i RPC nodes gets %i requests a minute without any run', (count, perMinute) => {
+  const chain = { ...CHAIN, rpcUrls: Array(count).fill(CHAIN.rpcUrls[0]) }
+  expect(estimate(feedGraph(ORIGIN), {}, 0, chain)[0]?.perMonthAtLeast).toBe(30 * 1_440 * perMinute)
+})

@@ -22,3 +22,12 @@ test.each<[string, Partial<Report>, number]>([
   const text = await writeMetrics({ nowMs: 0, health, assessed: undefined, tallies: undefined, relayers: undefined, diskSpace: undefined })
   expect(text.match(/^phat_chain_up.*/gm)).toEqual(['phat_chain_up{chain="eip155:1"} 1', `phat_chain_up{chain="eip155:137"} ${value}`])
 })
+
+test('phat_findings counts each deployment once for each of its causes, symptoms included', async () => {
+  const [gone, late] = [{ cause: 'source_gone' }, { cause: 'write_late', isSymptom: true }]
+  const assessed = new Map([[gone, gone, late], [gone], []].map((findings, id) => [id, { state: 'late', findings }]))
+  const health = { database: true, engines: 1, instance: null, chains: [], stalls: [], lags: [], blockingNonces: [] }
+  const text = await writeMetrics({ nowMs: 0, health, assessed })
+  const counts = [...text.matchAll(/^phat_findings\{cause="(\w+)".* ([1-9])$/gm)].map(([, cause, count]) => [cause, Number(count)])
+  expect(Object.fromEntries(counts)).toEqual({ source_gone: 2, write_late: 1 })
+})

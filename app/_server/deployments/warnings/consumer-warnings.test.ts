@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { zeroAddress } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { DAY_MS } from '@/bricks/kit/time/day'
 import { contentOf } from '@/engine/analysis/consequences'
+import * as core from '@/engine/core'
 import { type Consumer, type GraphNode, graphSchema } from '@/engine/core'
-import { withConsumerWarnings } from './consumer-warnings'
+import * as server from '@/engine/server'
+import { listConsumedFeeds, withConsumerWarnings } from './consumer-warnings'
 
 const CHAIN = 'eip155:1'
 const template = graphSchema.parse(JSON.parse(readFileSync('public/templates/price-feeds-demo.json', 'utf8')))
@@ -45,4 +47,36 @@ test('an upgrade is checked for its deployment’s consumer, and warns only of w
   const running = versionOf('aave', { maxJump: '20' })
   expect(codesOf(versionOf(undefined, { maxJump: '20', decimals: 18 }), running)).toEqual(['consumer_decimals'])
   expect(codesOf(versionOf('morpho', { maxJump: '20' }), running)).toEqual(['consumer_hold'])
+})
+
+const aave = versionOf('aave')
+
+test.each([
+  [300_000, null, false, { open: 360_000, always: 360_000 }],
+  [3_600_000, 9_000_000, false, { open: 3_960_000, always: 9_360_000 }],
+  [300_000, null, true, null],
+])(
+  'the gaps %s and %s get a tenth as a margin, but at least a minute, unless a source waits: %s',
+  (gapMs, closedMs, hasCondition, limits) => {
+    vi.spyOn(server, 'writeGapsOf').mockReturnValue(() => gapMs)
+    vi.spyOn(core, 'closedGapsOf').mockReturnValue(() => closedMs)
+    vi.spyOn(server, 'intermittentOutputsOf').mockReturnValue({ get: () => ({ hasCondition }) })
+    expect(listConsumedFeeds(aave, [])[0].minAgeLimitMs).toEqual(limits)
+  },
+)
+
+test.each([
+  ['a first-generation feed', { contract: 'feed' }, undefined, true],
+  ['a feed with the full history', { contract: 'feed' }, { [CHAIN]: { keepsAll: true } }, true],
+  ['an inherited feed, whatever is signed', { contract: '0xab', feed: true }, { [CHAIN]: { keepsAll: true } }, false],
+  ['an inherited feed that was not read', { contract: '0xcd', feed: true }, { [CHAIN]: { keepsAll: true } }, null],
+])('the history of %s', (_, target, chains, keepsAll) => {
+  const targets = { [aave.content.settlements[0].node]: [{ chain: CHAIN, ...target }] }
+  const views = [{ chain: CHAIN, address: '0xAB', feed: { control: { keepsAll: false } } }]
+  expect(listConsumedFeeds({ ...aave, terms: { targets, chains } }, views)).toMatchObject([{ keepsAll }])
+})
+
+test('a consumer’s warning must be confirmed', () => {
+  const next = { ...aave, consumer: { kind: 'own', readsHistory: true } }
+  expect(withConsumerWarnings([], next, undefined, [])).toMatchObject([{ needsConfirmation: true }])
 })
