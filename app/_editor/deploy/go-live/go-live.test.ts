@@ -10,7 +10,7 @@ import { addressOfByte, formOf, LOCAL, localChain, someOperators } from '../shee
 import { withPlaceholderController } from '../substrate/substrate-terms'
 import { loadAnswers, STEPS, saveAnswers, savedFormOf } from './answers'
 import { proposeDailyBudget, proposeTopUp } from './proposed-gas'
-import { stepToShow } from './required-step'
+import { liveChainsOf, stepToShow } from './required-step'
 
 const REAL = 'eip155:8453'
 const chains = [
@@ -85,4 +85,29 @@ it('on a chain whose gas is almost free, the proposed gas is still an amount tha
   const cost = { weiPerFirstWrite: '100', weiPerMonthAtLeast: '700' }
   expect(formatWei(String(proposeTopUp({ targetWei: '2000', balanceWei: '500' }, cost)))).toBe('0.00000100')
   expect(proposeTopUp({ targetWei: '2000', balanceWei: '5000' }, cost)).toBe(0n)
+})
+
+it.each([
+  [2000, 0],
+  [1999, 1100],
+])('gas is asked for only below two thirds of 3000: a balance of %i gets %i', (balance, proposed) => {
+  const wei = (millionths) => parseUnits(String(millionths), 12)
+  const relayer = { targetWei: String(wei(3000)), balanceWei: String(wei(balance)) }
+  expect(proposeTopUp(relayer, { weiPerFirstWrite: '0', weiPerMonthAtLeast: null })).toBe(wei(proposed))
+})
+
+it('the proposed budget is the running one and three days of this deployment, rounded up', () => {
+  expect([{ weiPerMonthAtMost: '30000' }, undefined].map((cost) => proposeDailyBudget('1050', cost))).toEqual([4100n, 1100n])
+})
+
+it('nothing goes live on a read-only chain', () => {
+  expect(liveChainsOf([...chains, { id: 'read-only', isWritable: false }]).map(({ id }) => id)).toEqual([REAL])
+})
+
+it.each([
+  ['gas', 'chain'],
+  ['sign', 'sign'],
+])('while a contract’s address is incomplete, the step “%s” shows “%s”', (step, shown) => {
+  const form = formOf({ targets: { write: [{ chain: REAL, contract: '0x12' }] } })
+  expect(stepToShow({ step, owner }, { account: wallet, form }, chains, undefined)).toBe(shown)
 })

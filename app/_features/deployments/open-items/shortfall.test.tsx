@@ -43,3 +43,12 @@ test('a remedy shows its plain advice, and folds the contract calls', () => {
   expect(html).toContain('<button')
   expect(html).not.toContain('markDone')
 })
+
+test.each([{ status: 'closed' }, { wokenBy: 'webhook' }, { scheduledOnly: true }, { form: [] }])(
+  'a deployment with %j is offered no extra run',
+  (part) => expect(show([item], part)).not.toContain('Retry'),
+)
+
+test.each([{ amount: '0.3 ETH' }, { safe: '0x01' }])('a shortfall with %j counts as another cause', (part) => {
+  expect(show([item, { ...item, shortfall: { ...shortfall, ...part } }])).toContain('other causes')
+})
