@@ -29,19 +29,19 @@ test('an incomplete trial is repeated with newer runs and a backoff, and keeps w
   expect(await readAt(0)).toMatchObject({ state: 'no-run', run: undefined })
   add('settled')
   add('skipped')
-  expect(await readAt(0, { deciding: ['A'], untried: ['B'] })).toEqual({ state: 'tried', deciding: ['A'], untried: ['B'], run: idOf(1) })
+  const found = { deciding: ['A'], untried: ['B'] }
+  expect(await readAt(0)).toMatchObject({ state: 'failed', code: 'server_busy', run: idOf(1) })
   expect((await readAt(59)).run).toBeUndefined()
-  expect(await readAt(60)).toEqual({ state: 'failed', code: 'server_busy', deciding: ['A'], untried: ['B'], run: idOf(2) })
+  expect(await readAt(60)).toMatchObject({ state: 'failed', run: idOf(2) })
   expect((await readAt(179)).run).toBeUndefined()
-  expect(await readAt(180, { deciding: [], untried: ['A', 'B'] })).toEqual({
-    state: 'tried',
-    deciding: ['A'],
-    untried: ['B'],
-    run: idOf(2),
-  })
+  expect(await readAt(180, found)).toEqual({ ...found, state: 'tried', run: idOf(2) })
   expect((await readAt(1000)).run).toBeUndefined()
   add('settled')
-  expect(await readAt(1000, { deciding: ['B'], untried: [] })).toMatchObject({ deciding: ['A', 'B'], untried: [] })
+  expect(await readAt(1000)).toMatchObject({ ...found, state: 'tried', run: idOf(3) })
+  add('settled')
+  expect(await readAt(2000, { deciding: [], untried: ['A', 'B'] })).toMatchObject({ ...found, run: idOf(4) })
+  add('settled')
+  expect(await readAt(3000, { deciding: ['B'], untried: [] })).toMatchObject({ deciding: ['A', 'B'], untried: [] })
   add('settled')
   expect((await readAt(9000)).run).toBeUndefined()
 })

@@ -5,7 +5,7 @@ import * as results from './run-result'
 
 test('a result is cached only once its run has ended, and until its next event', async () => {
   const none = { findMany: async () => [] }
-  const row = { id: 'cached', status: 'settled', isEnded: true, bundleId: 'b', heldRows: 0 }
+  const row = { id: 'cached', status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0 }
   const db = { $queryRaw: async () => [row], settlement: none, effect: none, event: none }
   let reads = 0
   vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map())
@@ -18,6 +18,6 @@ test('a result is cached only once its run has ended, and until its next event',
     [1, 5n],
     [2, 5n],
   ])
-    lines.push((await findResultLines(db, [{ id: row.id, lastSeq, endedMs }])).get(row.id))
+    lines.push((await findResultLines(db, [{ id: row.id, lastSeq, endedMs }])).get(row.id).result)
   expect(lines).toEqual([1, 2, 3, 3, 4])
 })
