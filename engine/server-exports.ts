@@ -130,7 +130,7 @@ export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { creationResources } from './protocol/settle/resources'
 export { type HashedItem, hashedItemsOf } from './protocol/settle/safe-batch/quote-inputs'
-export { shortfallOfItem } from './protocol/settle/safe-batch/shortfall'
+export { shortfallOfItem, shortfallRemedy, splitShortfall, takesOverItem } from './protocol/settle/safe-batch/shortfall'
 export { describeId } from './protocol/settle/safe-grant/describe-id'
 export { EXPERIMENTAL_MODULE } from './protocol/settle/safe-grant/exposure'
 export {
@@ -180,6 +180,7 @@ export {
 } from './runtime/relayer/movable-reads'
 export { type Delivery, type DeliverySimulation, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
+export { readAssetSymbol, readHolding } from './runtime/runs/safe/read-budgets'
 export {
   countSafeReads,
   MAX_SAFE_READS,

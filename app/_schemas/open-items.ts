@@ -30,7 +30,13 @@ const openItemSchema = z.object({
   paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
   shortfall: z
     .object({
-      amount: z.string().meta({ description: 'What was missing at the last attempt, with its unit, such as “0.2 ETH”.' }),
+      amount: z.string().meta({
+        description: 'What is missing, with its unit, such as “0.2 ETH”. Unless `state` is `short`, it is from the last attempt.',
+      }),
+      state: z.enum(['short', 'funded', 'paying']).optional().meta({
+        description:
+          '`short` and `funded` are by the Safe’s current balance. `paying`: a later run’s payment is not final yet. Absent if that is not known.',
+      }),
       safe: z.string(),
       chain: chainId,
       isPolled: z.boolean().meta({ description: 'Whether the next run reads the list again, and pays the item.' }),

@@ -23,6 +23,17 @@ export const runSummarySchema = z.object({
   reason: z.string(),
   titledReason: z.string().optional().meta({ description: 'Present if `reason` names bricks by their ids: the same with their titles.' }),
   result: z.string().optional().meta({ description: 'What the run did or did not do, in one line for people. Its wording may change.' }),
+  allowances: z
+    .array(
+      z.object({
+        left: z.string(),
+        limit: z.string(),
+        unit: z.string().meta({ description: 'The words that follow an amount, such as “USDC”.' }),
+        refillsAtMs: timeMs.optional().meta({ description: 'Absent if the allowance never refills.' }),
+      }),
+    )
+    .optional()
+    .meta({ description: 'What was left of the Safe’s allowances, in whole units, after the run’s payments. Absent if they have no ids.' }),
   /** The agreed number as a decimal, for lists and charts; absent when the run agreed on none. */
   amount: z.string().optional(),
   agreedValues: z.int().optional().meta({ description: 'Present if `amount` is one of several agreed numbers: how many there are.' }),
@@ -134,6 +145,7 @@ const paymentSchema = z.object({
   recipient: z.string().optional(),
   amount: z.string().optional().meta({ description: 'In whole units. Absent, like `recipient`, for a row that was held back.' }),
   token: z.string().optional().meta({ description: 'The token’s contract. Absent for a payment in the chain’s coin.' }),
+  symbol: z.string().optional().meta({ description: 'What the token calls itself. Only `token` identifies it.' }),
   coin: z.string().meta({ description: 'The symbol of the chain’s coin.' }),
   state: z.enum(['done', 'pending', 'failed', 'skipped']).meta({ description: '`skipped`: its id was already paid or marked as done.' }),
   note: z.string().optional().meta({ description: 'Why a row was held back.' }),

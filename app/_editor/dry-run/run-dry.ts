@@ -39,11 +39,13 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
   const stop = new AbortController()
   abortControllers.set(store, stop)
   const startedAtMs = Date.now()
+  const isWhole = nextAfter(steps, dryRunPlan.wanted) === undefined
+  const firstTab = isWhole && compiled.result.compiled?.settlements.some(({ account }) => account) ? 'calls' : 'workers'
   const start = () =>
     set({
       dry: { ...dry, run: { state: 'running', startedAtMs, graph, progress: {}, answers: new Map(), before, ...sampleFlag } },
       ...(before ? {} : { aside: 'faults', palette: 'rail' }),
-      panel: store.getState().panel ?? 'workers',
+      panel: store.getState().panel ?? firstTab,
     })
   const { canvas } = store.getState()
   if (canvas && !before) canvas.fitAfter(start)
@@ -92,9 +94,6 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       state.set({ aside: 'brick' })
     }
     state.set({ dry: { ...state.dry, run, seenBy: hasSelectedWorker ? state.dry.seenBy : undefined } })
-    // The first dry run of a payment opens on the payments, unless the user has chosen another tab in the meantime.
-    const pays = run.state === 'done' && run.result.report?.slots.some(({ safe }) => safe)
-    if (pays && !before && state.panel === 'workers') state.set({ panel: 'calls' })
     // The canvas already has room for an agreed value. The message that explains a missing one is larger, so the view is fitted again.
     const isAgreed = run.state === 'done' && (run.pause !== undefined || agreedValue(run.result) !== undefined)
     if (!before && !isAgreed) state.canvas?.fitAfter(() => {})

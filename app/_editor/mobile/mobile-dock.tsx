@@ -88,7 +88,8 @@ export function MobileDock({ showsFailure }: { showsFailure: boolean }) {
             aria-label={texts.results}
             onClick={() => {
               setAsList(false)
-              store.getState().set({ panel: 'workers' })
+              const { compiled, set } = store.getState()
+              set({ panel: compiled.result.compiled?.settlements.some(({ account }) => account) ? 'calls' : 'workers' })
             }}
           />
         )}

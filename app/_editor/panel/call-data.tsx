@@ -27,9 +27,10 @@ type Slot = NonNullable<DryRunResult['report']>['slots'][number]
 /** The write for each chain: the decoded call, whether its target would accept it, its cost, and its bytes. */
 export function CallData() {
   const run = useEditor((state) => state.dry.run)
+  if (run.state === 'running') return <p className="p-4 text-ink-3 text-sm">{dryRunPanelTexts.looking}</p>
   if (run.state !== 'done') return <p className="p-4 text-ink-3 text-sm">{dryRunPanelTexts.noRun}</p>
   if (run.pause) return <PausedBeforeCalls next={run.pause.next} />
-  return run.result.report ? <Calls run={run} report={run.result.report} /> : <NoCalls result={run.result} />
+  return run.result.report ? <Calls run={run} report={run.result.report} /> : <NoCalls run={run} />
 }
 
 function PausedBeforeCalls({ next }: { next: string }) {
@@ -37,15 +38,23 @@ function PausedBeforeCalls({ next }: { next: string }) {
   return <p className="p-4 text-ink-2 text-sm">{dryRunPanelTexts.noCallsYet(nameOf(next))}</p>
 }
 
-function NoCalls({ result: { reason } }: { result: DryRunResult }) {
-  return <p className="p-4 text-ink-2 text-sm">{reason ? `${dryRunPanelTexts.noCalls} ${reason.message}` : dryRunPanelTexts.noCalls}</p>
+function NoCalls({ run }: { run: CompletedDryRun }) {
+  const { effects } = useDryResult(run, useSimulation(run.result, run.graph))
+  const { reason } = run.result
+  return (
+    <div className="flex flex-col gap-1 p-4 text-sm">
+      {effects.length > 0 && <p className="wrap-anywhere font-strong">{describeResult(effects)}</p>}
+      <p className="text-ink-2">{reason ? `${dryRunPanelTexts.noCalls} ${reason.message}` : dryRunPanelTexts.noCalls}</p>
+    </div>
+  )
 }
 
 function Calls({ run, report }: { run: CompletedDryRun; report: NonNullable<DryRunResult['report']> }) {
   const nameOf = useStepName()
   const chainName = useChainName()
   const simulation = useSimulation(run.result, run.graph)
-  const parts = useDryResult(run, simulation)
+  const { writes, effects } = useDryResult(run, simulation)
+  const parts = [...writes, ...effects]
   const payments = paymentRowsOf(parts)
   return (
     <ul className="flex flex-col divide-y divide-line">

@@ -94,13 +94,7 @@ function Outcome() {
           <span className="figures">{formatPortValue(value.value, format.type, format)}</span>
         </span>
       )}
-      {report ? (
-        <WouldWrite run={run} />
-      ) : (
-        <span className="truncate text-ink-3" title={reason?.message}>
-          {reason?.message ?? texts.wouldNotWrite}
-        </span>
-      )}
+      <WouldDo run={run} />
     </span>
   )
 }
@@ -116,11 +110,19 @@ function PausedAt({ next }: { next: string }) {
   )
 }
 
-/** Shows whether the targets would accept the writes, and the fee. */
-function WouldWrite({ run }: { run: CompletedDryRun }) {
+/** Shows whether the targets would accept the writes, their fee, and the messages that would be sent. */
+function WouldDo({ run }: { run: CompletedDryRun }) {
   const texts = dryRunPanelTexts
   const simulation = useSimulation(run.result, run.graph)
-  const parts = useDryResult(run, simulation)
+  const { writes: parts, effects } = useDryResult(run, simulation)
+  const sent = describeResult(effects)
+  const { report, reason } = run.result
+  if (!report)
+    return (
+      <span className="truncate text-ink-3" title={reason?.message}>
+        {sent || (reason?.message ?? texts.wouldNotWrite)}
+      </span>
+    )
   // The agreed value stands right before this text, so a feed’s value is not repeated.
   const isRepeated = agreedValue(run.result) !== undefined && parts.every(({ kind }) => kind === 'value')
   const result = (!isRepeated && describeResult(parts)) || texts.wouldWrite
@@ -132,6 +134,7 @@ function WouldWrite({ run }: { run: CompletedDryRun }) {
   return (
     <span className="truncate text-ink-3">
       {fee === undefined ? result : texts.forFee(result, slots.length > 1 ? texts.andMore(fee, slots.length - 1) : fee)}
+      {sent && ` · ${sent}`}
     </span>
   )
 }

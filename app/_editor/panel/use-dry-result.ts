@@ -6,13 +6,16 @@ import { Fault } from '@/bricks/kit'
 import { accountItemsOf, expandGraph } from '@/engine/core'
 import { useEditor } from '../state/context'
 import type { CompletedDryRun } from '../state/dry-run'
+import { dryEffectsOf } from './dry-effects'
 import type { Simulation } from './use-simulation'
+import { useTokenSymbols } from './use-token-symbols'
 
-/** Returns what a dry run’s writes would do. A write whose simulated call reverted would fail. */
-export function useDryResult({ result, graph }: CompletedDryRun, simulation: Simulation): ResultPart[] {
+/** Returns what a dry run’s writes would do, and what it would send. A write whose simulated call reverted would fail. */
+export function useDryResult({ result, graph }: CompletedDryRun, simulation: Simulation): { writes: ResultPart[]; effects: ResultPart[] } {
   const catalogue = useEditor((state) => state.catalogue)
   const compiled = useEditor((state) => state.compiled.result.compiled)
-  return useMemo(() => {
+  const symbols = useTokenSymbols(result, graph)
+  const { writes, effects } = useMemo(() => {
     const { nodes } = expandGraph(graph).graph
     const slots = result.report?.slots ?? []
     const reverted = simulation.state === 'done' ? simulation.slots.filter(({ state }) => state === 'reverted') : []
@@ -27,12 +30,23 @@ export function useDryResult({ result, graph }: CompletedDryRun, simulation: Sim
     }
     const items = [...new Set(slots.map(({ node }) => node))].flatMap(itemsOf)
     const ids = new Map<string | undefined, string | undefined>(items.map(({ key, id }) => [key, id]))
-    return slots.flatMap(({ slot, node, chain, payload }) => {
+    const calls = slots.flatMap(({ slot, node, chain, payload }) => {
       const step = nodes.find(({ id }) => id === node)
       const state = reverted.some((one) => one.slot === slot) ? 'would_fail' : 'would'
-      return outputsOf(step, catalogue, payload).map(
-        (output): ResultPart => ({ ...output, state, coin: coinOf(chain), id: ids.get(output.key) }),
-      )
+      return outputsOf(step, catalogue, payload).map((output): ResultPart & { node: string } => ({
+        ...output,
+        node,
+        state,
+        coin: coinOf(chain),
+        id: ids.get(output.key),
+      }))
     })
+    const failing = slots.flatMap(({ slot, node }) => (reverted.some((one) => one.slot === slot) ? node : []))
+    const blocked = compiled?.plan.steps.flatMap(({ id, after }) => (after !== undefined && failing.includes(after) ? id : []))
+    return { writes: calls, effects: dryEffectsOf(result, nodes, catalogue, blocked) }
   }, [result, graph, simulation, catalogue, compiled])
+  const named = writes.map(({ node, ...part }) =>
+    part.kind === 'payment' ? { ...part, symbol: symbols.get(`${node} ${part.payment?.token}`) } : part,
+  )
+  return { writes: named, effects }
 }

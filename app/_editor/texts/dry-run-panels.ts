@@ -28,6 +28,7 @@ export const dryRunPanelTexts = {
   andMore: (fee: string, more: number) => `${fee} and ${more} more`,
   wouldNotWrite: 'nothing written',
   faults: 'Faults',
+  workersAndFaults: 'Workers and faults',
   simulated: 'Simulated',
   reset: 'Reset',
   faulty: (k: number, n: number) => `${k} of ${n} workers faulty`,

@@ -26,3 +26,15 @@ it('shows what was written last where there is no feed, and says when there is n
   expect(show(undefined, run(2, 'skipped', '7'), run(1, 'settled', '5'))).toContain('>5<')
   expect(show(undefined)).toContain('No value yet')
 })
+
+it('shows a payment’s allowance until it refills or the version changes, also after many skipped runs', () => {
+  const paid = (refillsAtMs: number): RunSummary => ({
+    ...{ ...run(1, 'settled', '5'), result: 'Paid 400 USDC to 3 addresses' },
+    allowances: [{ left: '600', limit: '1000', unit: 'USDC', refillsAtMs }],
+  })
+  const skipped = run(30, 'skipped', '5')
+  const html = renderToStaticMarkup(<RunningView name="Pay" line={undefined} untilMs={9} runs={[skipped]} older={paid(10)} />)
+  expect(html).toMatch(/>Paid 400 USDC to 3 addresses<.*>Allowance left: 600 of 1,000 USDC</)
+  expect(show(undefined, paid(9))).toContain('>Allowance refilled to 1,000 USDC<')
+  expect(show(undefined, { ...skipped, version: 2 }, paid(10))).not.toContain('Allowance')
+})

@@ -3,6 +3,7 @@ import { routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { valueLine } from '@/app/_features/deployments/value-scale'
 import { labelOfSummary } from '@/app/_features/runs/status-labels'
+import { describeAllowances } from '@/app/_format/results/allowances'
 import type { FeedLine, RunSummary } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import type { Tone } from '@/app/_ui/display/badge'
@@ -16,16 +17,26 @@ const RUNS = 20
 
 const FILLS: Partial<Record<Tone, string>> = { ok: 'bg-ok-fill', warn: 'bg-warn-fill', bad: 'bg-bad-fill', run: 'bg-accent' }
 
+const hasDoneWork = ({ status }: RunSummary) => status === 'settled' || status === 'partly_settled'
+
 /** The live status of a deployed workflow: its feed’s value, a sparkline, and the outcomes of the last runs. */
 export function Running({ name, deployment }: { name: string; deployment: string }) {
   const values = useQuery(routes.getFeedValues, { params: { id: deployment }, query: { limit: VALUES } }, { refreshMs: REFRESH_MS })
   const list = useQuery(routes.listRuns, { query: { deployment, limit: RUNS } }, { refreshMs: REFRESH_MS })
+  const runs = list.state === 'ready' ? list.data.runs : []
+  // A pay list skips most of its runs, so its last payment is often older than those that are listed.
+  const hasNoFeed = values.state === 'ready' && values.data.feeds.length === 0
+  const settings = { refreshMs: REFRESH_MS, enabled: hasNoFeed && runs.length === RUNS && !runs.some(hasDoneWork) }
+  const settled = useQuery(routes.listRuns, { query: { deployment, status: 'settled', limit: 1 } }, settings)
+  const partly = useQuery(routes.listRuns, { query: { deployment, status: 'partly_settled', limit: 1 } }, settings)
+  const older = [settled, partly].flatMap((query) => (query.state === 'ready' ? query.data.runs : []))
   return (
     <RunningView
       name={name}
       line={values.state === 'ready' ? values.data.feeds[0]?.lines.at(-1) : undefined}
       untilMs={values.state === 'ready' ? values.atMs : 0}
-      runs={list.state === 'ready' ? list.data.runs : []}
+      runs={runs}
+      older={older.sort((a, b) => b.number - a.number)[0]}
     />
   )
 }
@@ -36,16 +47,21 @@ export function RunningView({
   line,
   untilMs,
   runs,
+  older,
 }: {
   name: string
   line: FeedLine | undefined
   untilMs: number
   runs: readonly RunSummary[]
+  /** The last run that did anything, if it is not among `runs`. */
+  older?: RunSummary | undefined
 }) {
   const last = line?.values.at(-1)
   const chart = line && valueLine(line.values, { untilMs })
   // Without a feed, what the last run that did anything has done.
-  const done = runs.find(({ status }) => status === 'settled' || status === 'partly_settled')
+  const done = runs.find(hasDoneWork) ?? older
+  // A new version may have another allowance.
+  const allowance = done?.version === runs[0]?.version ? describeAllowances(done?.allowances, untilMs) : undefined
   const result = last ? undefined : done?.result
   const amount = last?.amount ?? (done?.status === 'settled' && result === undefined ? done.amount : undefined)
   return (
@@ -61,6 +77,11 @@ export function RunningView({
           </svg>
         )}
       </div>
+      {allowance && (
+        <p title={allowance} className="-mt-1.5 truncate text-ink-2 text-xs">
+          {allowance}
+        </p>
+      )}
       {runs.length > 0 && (
         <ul aria-label={texts.runs(runs.length)} className="flex gap-0.5">
           {runs.toReversed().map(({ id, number, ...run }) => {

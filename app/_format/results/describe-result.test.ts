@@ -40,3 +40,11 @@ test('every version of every brick that writes or sends describes its results', 
   expect(outputs.length).toBeGreaterThan(8)
   expect(outputs.filter(({ settle, effect }) => !(settle ?? effect)?.results).map(({ id, version }) => `${id} ${version}`)).toEqual([])
 })
+
+test.each([
+  [['USDC', 'DAI'], /^Paid 1 USDC and 1 DAI to/],
+  [['USDC', 'usdc'], /^Paid 1 USDC \(token 0xa+…a+\) and 1 usdc \(token 0xb+…b+\) to/],
+  [['eth'], /^Paid 1 eth \(token 0xa+…a+\) to/],
+])('the symbols %j cannot pass for another asset', (symbols, text) =>
+  expect(describeResult(symbols.map((symbol, at) => ({ ...pay('1', '1', 'done', address(at ? 'b' : 'a')), symbol })))).toMatch(text),
+)

@@ -1,13 +1,21 @@
 import { shortenId } from '@/app/_ui/format'
 import { formatNumber } from '@/app/_ui/format-number'
 import type { Output } from '@/bricks/kit'
-import { type PaymentRow, totalOf } from './payments'
+import { type PaymentRow, tokensOf, totalOf } from './payments'
 
 /** What became of an output. `skipped`: it was not needed, as for a paid id. A dry run has only `would` and `would_fail`. */
 export type OutputState = PaymentRow['state']
 
-/** An output with what became of it. `coin` is the symbol of its chain’s coin. */
-export type ResultPart = Output & { state: OutputState; coin?: string; id?: string | undefined; note?: string | undefined }
+/** An output with what became of it. `coin` is the symbol of its chain’s coin, and `symbol` that of a paid token. */
+export type ResultPart = Output & {
+  state: OutputState
+  coin?: string
+  symbol?: string | undefined
+  id?: string | undefined
+  note?: string | undefined
+}
+
+type Tokens = ReturnType<typeof tokensOf>
 
 const STATES: readonly OutputState[] = ['done', 'would', 'pending', 'failed', 'would_fail', 'skipped']
 
@@ -37,7 +45,7 @@ function describeValues(parts: readonly ResultPart[], state: OutputState): strin
   return state === 'done' ? `${subject} written` : `${inTense('write', state)} ${subject}`
 }
 
-function describePayments(parts: readonly ResultPart[], state: OutputState, isAlone: boolean): string {
+function describePayments(parts: readonly ResultPart[], state: OutputState, isAlone: boolean, tokens: Tokens): string {
   const rows = paymentRowsOf(parts).filter(({ amount }) => amount !== undefined)
   if (state === 'skipped') return `${rows.length === parts.length ? count(rows.length, 'payment') : 'Payments'} skipped as already settled`
   if (rows.length < parts.length) {
@@ -48,7 +56,7 @@ function describePayments(parts: readonly ResultPart[], state: OutputState, isAl
   const recipients = new Set(rows.map(({ recipient = '' }) => recipient))
   const [first = ''] = recipients
   const to = recipients.size === 1 ? shortenId(first, 6, 4) : count(recipients.size, 'address', 'addresses')
-  return `${inTense('pay', state)} ${totalOf(rows)} to ${to}`
+  return `${inTense('pay', state)} ${totalOf(rows, tokens)} to ${to}`
 }
 
 function describeActions(parts: readonly ResultPart[], state: OutputState): string[] {
@@ -73,9 +81,9 @@ export function describeResult(parts: readonly ResultPart[]): string {
       return same.length === 0 ? [] : describe(same, state, same.length === ofKind.length)
     })
   }
-  return [...phrasesOf('payment', describePayments), ...phrasesOf('value', describeValues), ...phrasesOf('action', describeActions)].join(
-    ' · ',
-  )
+  const tokens = tokensOf(paymentRowsOf(parts))
+  const payments = phrasesOf('payment', (same, state, isAlone) => describePayments(same, state, isAlone, tokens))
+  return [...payments, ...phrasesOf('value', describeValues), ...phrasesOf('action', describeActions)].join(' · ')
 }
 
 /** Says that a run did not get as far as an output of this kind. */
@@ -88,6 +96,6 @@ export function describeNothing(output: Output): string {
 export const paymentRowsOf = (parts: readonly ResultPart[]): PaymentRow[] =>
   parts.flatMap((part) => {
     if (part.kind !== 'payment') return []
-    const { payment, id, note, state, coin = 'coins' } = part
-    return payment || id !== undefined || note !== undefined ? [{ id, note, state, coin, ...payment }] : []
+    const { payment, id, note, state, symbol, coin = 'coins' } = part
+    return payment || id !== undefined || note !== undefined ? [{ id, note, state, coin, ...payment, ...(symbol && { symbol }) }] : []
   })

@@ -1,23 +1,34 @@
 import type { RunPayment } from '@/app/_schemas'
 import { shortenId } from '@/app/_ui/format'
 import { formatNumber } from '@/app/_ui/format-number'
+import { nameUnit } from '@/bricks/kit/safe/unit'
 
 /** A payment of a run, or one that a dry run would make. */
 export type PaymentRow = Omit<RunPayment, 'state'> & { state: RunPayment['state'] | 'would' | 'would_fail' }
 
-/** Names a payment’s asset. A token’s symbol is not in the workflow, so its address tells it from other tokens among the rows. */
-export function unitOf({ token, coin }: PaymentRow, among: readonly PaymentRow[]): string {
+type Asset = Pick<PaymentRow, 'token' | 'symbol' | 'coin'>
+
+/** Returns one of the rows for each token among them. */
+export const tokensOf = (rows: readonly Asset[]): (Asset & { token: string })[] => [
+  ...new Map(rows.flatMap(({ token, symbol, coin }) => (token === undefined ? [] : [[token, { token, symbol, coin }] as const]))).values(),
+]
+
+/** Names an asset. A token’s address is added if its symbol, or the lack of one, does not tell it from the coin and the other `tokens`. */
+export function unitOf({ token, symbol, coin }: Asset, tokens: readonly Asset[]): string {
   if (token === undefined) return coin
-  return among.some((other) => other.token !== undefined && other.token !== token) ? `of token ${shortenId(token, 6, 4)}` : 'tokens'
+  if (symbol === undefined)
+    return tokens.some((other) => other.token !== undefined && other.token !== token) ? `of token ${shortenId(token, 6, 4)}` : 'tokens'
+  const symbols = new Map(tokens.flatMap((other) => (other.token && other.symbol ? [[other.token, other.symbol] as const] : [])))
+  return nameUnit(token, coin, symbols.set(token, symbol), shortenId(token, 6, 4))
 }
 
-/** Adds up the amounts of each asset exactly: “0.4 ETH and 12 tokens”. */
-export function totalOf(rows: readonly PaymentRow[]): string {
+/** Adds up the amounts of each asset exactly: “0.4 ETH and 12 USDC”. */
+export function totalOf(rows: readonly PaymentRow[], tokens: readonly Asset[] = tokensOf(rows)): string {
   const assets = new Map(rows.flatMap((row) => (row.amount === undefined ? [] : [[row.token ?? row.coin, row] as const])))
   return [...assets]
     .map(([asset, sample]) => {
       const amounts = rows.flatMap(({ token, coin, amount }) => ((token ?? coin) === asset ? (amount ?? []) : []))
-      return `${formatNumber(sumOf(amounts))} ${unitOf(sample, rows)}`
+      return `${formatNumber(sumOf(amounts))} ${unitOf(sample, tokens)}`
     })
     .join(' and ')
 }

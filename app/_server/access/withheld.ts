@@ -53,6 +53,7 @@ export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summa
   ...run,
   amount: undefined,
   result: undefined,
+  allowances: undefined,
   sighting: undefined,
   reason: WITHHELD,
   titledReason: undefined,

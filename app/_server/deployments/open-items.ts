@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
 import { readBundle, withBrickTitles } from '@/engine/core'
-import { deliverableUntilMs, FENCE_KEY, isSlotTaken, mayRepeatWork, paydayOfItem, shortfallOfItem } from '@/engine/server'
+import { deliverableUntilMs, FENCE_KEY, isSlotTaken, mayRepeatWork, paydayOfItem } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
@@ -9,6 +9,7 @@ import { pageOf, readCursor } from '../http/pagination'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { deploymentUnknown } from '../queries/deployment-rows'
+import { findShortfalls } from '../safe-grants/shortfalls'
 
 const MAX_RUN_NUMBER = 2 ** 31 - 1
 /** A cursor holds a run’s number and a slot. It cannot hold a sign, so the slot is stored plus one. */
@@ -88,13 +89,13 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
     where: { ...open, ...(before !== undefined && olderThan(before)) },
     orderBy: [{ runNumber: 'desc' }, { slot: 'desc' }],
     take: limit + 1,
-    include: { run: { select: { kind: true } } },
+    include: { run: { select: { kind: true, version: true } } },
   })
   const positioned = rows.map((row) => ({ ...row, id: String(row.slot + 1) }))
   const { page, cursor } = pageOf(positioned, limit, ({ runNumber }) => runNumber)
   const runIds = page.map(({ runId }) => runId)
   const [calls, versions] = await Promise.all([describeCalls(runIds), findSteps(runIds)])
-  const shortfalls = page.map((item) => shortfallOfItem(item, item.run.kind))
+  const shortfalls = await findShortfalls(page)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const items = page.map(({ chain, receiver, validUntilMs, openedMs, ...item }, at) => ({
     ...item,
@@ -105,7 +106,8 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
     validUntilMs: validUntilMs === null ? null : Number(validUntilMs),
     openedMs: Number(openedMs),
     paydayMs: paydayOfItem(item.key),
-    shortfall: shortfalls[at] && { ...shortfalls[at], mayRepeatWork: mayRepeat },
+    remedy: shortfalls[at]?.remedy ?? item.remedy,
+    shortfall: shortfalls[at]?.shortfall && { ...shortfalls[at].shortfall, mayRepeatWork: mayRepeat },
   }))
   return openItemListSchema.parse({ items, cursor, total, openedUntilMs: Number(newest.openedMs ?? 0) })
 }

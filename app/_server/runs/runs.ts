@@ -26,7 +26,7 @@ import { findDemoRuns } from '../queries/demo-runs'
 import { withTerms } from '../queries/deployment-rows'
 import { SLOTS_PER_STEP, versionFeedsOf } from '../queries/feed-write'
 import { areAllMessages } from '../queries/message-only'
-import { findResults } from '../queries/results/find-results'
+import { findResult } from '../queries/results/find-results'
 import { findRetriedCalls } from '../queries/retried-calls'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
@@ -144,7 +144,7 @@ export async function readRun(
     : undefined
   return {
     ...summary,
-    ...(await findResults(db, [id], signed)).get(id),
+    ...(await findResult(db, id, signed)),
     failedStep,
     sources: await findRunSources(db, id, content),
     ...(sighting?.protocol && { offChain: undefined }),

@@ -339,6 +339,9 @@ test('a list is refused under another job name until that is confirmed, but an u
   const id = await deployGranted('Suppliers', listOf('Supplier payouts', '120'))
   expect(await grantsOf(id)).toMatchObject([{ paymentId: 'The field “id” of each item' }])
   await untilEnded(team.engine, JSON.parse((await phat('deployments', 'run', id, '--json')).out).runId, 90_000)
+  expect((await root.does('listRuns', { query: { deployment: id } })).runs).toMatchObject([
+    { result: expect.stringMatching(/^Paid 120 tokens to/), allowances: [{ left: '880', limit: '1000' }] },
+  ])
   await phat('deployments', 'close', id)
   for (const [graph, why] of [
     [listOf('Invoices', '120'), 'from the same source'],
@@ -402,6 +405,8 @@ test('one request creates and funds a test Safe and grants its job, so that the 
   const { run } = await untilEnded(team.engine, JSON.parse((await phat('deployments', 'run', id, '--json')).out).runId, 90_000)
   const tokens = await safe.wallet.client.readContract({ address: contract, abi: erc20Abi, functionName: 'balanceOf', args: [to] })
   expect([run.status, tokens, await chainOf().balanceWei(to)], run.reason).toEqual(['settled', 5_000_000n, 5n * 10n ** 17n])
+  const resultOf = async () => (await root.does('listRuns', { query: { deployment: id } })).runs[0].result
+  await expect.poll(resultOf, { timeout: 20_000 }).toMatch(/^Paid 5 TEST and 0.5 test ETH to/)
   expect(await setUp()).toMatchObject(funded)
   await phat('deployments', 'close', id)
   expect(await grantsOf(id)).toMatchObject([{ state: 'left' }])

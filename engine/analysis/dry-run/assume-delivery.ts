@@ -1,8 +1,14 @@
 import type { PortValues } from '../../../bricks/kit'
+import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
+import { withTotal } from '../../../bricks/kit/safe/summary'
 import { type AfterWriteInput, evaluateAfterWrite, outputsOfResult } from '../../protocol/attest/after-write'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { own } from '../../protocol/evaluate/inputs'
 import { inputTypesOf } from '../../protocol/evaluate/program'
+import { symbolOf } from '../../protocol/settle/profiles/coin-symbols'
+import { describeTotal } from '../../protocol/settle/safe-batch/amounts'
+import { batchOf } from '../../protocol/settle/safe-batch/batch'
+import { accountOf } from '../../workflow/compile/accounts'
 import { filterFieldsOf } from '../../workflow/compile/pay-list/filter-fields'
 import { findBrick } from '../../workflow/compile/resolve'
 
@@ -25,7 +31,7 @@ export async function assumeDelivery(tail: TailResult, input: Omit<AfterWriteInp
       ...findBrick(input.catalogue, write.brick, write.version)?.settle?.assumeDelivered?.(context),
       ...outputsOfResult({ kind: 'delivered', transaction: PLACEHOLDER_TRANSACTION, outputs: {} }),
     })
-    const outputs = isAssumed ? assumed() : isDue ? trace.outputs : {}
+    const outputs = isAssumed ? withAssumedTotal(assumed(), write.id, tail, input) : isDue ? trace.outputs : {}
     const { traces, blocked } = await evaluateAfterWrite({ ...input, traces: tail.traces }, write.id, outputs)
     const [{ fault } = { fault: undefined }] = blocked
     result = {
@@ -40,4 +46,17 @@ export async function assumeDelivery(tail: TailResult, input: Omit<AfterWriteInp
     }
   }
   return result
+}
+
+/** Adds the total to a payment’s summary, as a run does. A dry run does not read the Safe, so it knows neither symbols nor allowances. */
+function withAssumedTotal(outputs: PortValues, node: string, { reports }: TailResult, input: Omit<AfterWriteInput, 'traces'>): PortValues {
+  const { content } = input.bundle
+  const port = content.settlements.find((point) => point.node === node)?.outcomePort
+  const summary = port !== undefined && outputs[port]
+  const account = typeof summary === 'string' && accountOf(content, input.catalogue, node)
+  if (!account || port === undefined) return outputs
+  const items = reports.flatMap((report) => (report.node === node && batchOf(report)?.items) || [])
+  const calls = items.flatMap((item) => item.calls)
+  const coin = symbolOf(account.chain, account.chain === LOCAL_CHAIN)
+  return { ...outputs, [port]: withTotal(summary, describeTotal(account, calls, coin)) }
 }

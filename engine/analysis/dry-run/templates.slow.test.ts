@@ -165,7 +165,7 @@ const tells = {
 }
 
 /** What each message after a write says in a dry run, which assumes delivery. */
-const tellsAfter = { 'pay-list': 'Paid 3 items: inv-1041, inv-1042, inv-1043.', harvest: 'Harvested in transaction 0x' }
+const tellsAfter = { 'pay-list': '1234 for 3 items: inv-1041, inv-1042, inv-1043.', harvest: 'Harvested in transaction 0x' }
 
 it.each(Object.entries(tellsAfter))('%s makes one call, and then says so', async (slug, text) => {
   const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }

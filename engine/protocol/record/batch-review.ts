@@ -1,5 +1,16 @@
 import * as z from 'zod'
 
+/** What was left of a job’s allowance for one asset when it was read. Amounts are in whole units, and `asset` is zero for the coin. */
+const allowanceLeftSchema = z.object({
+  asset: z.string(),
+  left: z.string(),
+  limit: z.string(),
+  /** Absent if the allowance never refills. */
+  refillsAtMs: z.number().optional(),
+})
+
+export type AllowanceLeft = z.output<typeof allowanceLeftSchema>
+
 /** What the Safe module’s records show about the items of a report whose items have ids. */
 export const batchReviewSchema = z.object({
   slot: z.int(),
@@ -16,6 +27,8 @@ export const batchReviewSchema = z.object({
   open: z.array(z.int()),
   /** Set if the report is finished although it has open items. */
   mismatch: z.object({ code: z.string(), message: z.string(), remedy: z.string() }).optional(),
+  /** Set for a delivered report if the allowances could be read, so that pages show them without asking the chain. */
+  allowances: z.array(allowanceLeftSchema).optional(),
 })
 
 export type BatchReview = z.output<typeof batchReviewSchema>

@@ -3,6 +3,7 @@ import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
 import { capitaliseReason } from '@/app/_features/runs/reason-text'
+import { describeAllowances } from '@/app/_format/results/allowances'
 import type { Deployment, RunSummary } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Mono, MonoId } from '@/app/_ui/display/mono'
@@ -26,16 +27,23 @@ export function LastResult({ deployment }: { deployment: Deployment }) {
   return (
     <Card>
       <QueryView query={settled} failed={texts.failed} loading={<Skeleton className="h-16" />}>
-        {({ runs }) => <Result deployment={deployment} run={[...runs, ...partlySettled].sort((a, b) => b.number - a.number)[0]} />}
+        {({ runs }) => (
+          <Result
+            deployment={deployment}
+            nowMs={settled.state === 'ready' ? settled.atMs : 0}
+            run={[...runs, ...partlySettled].sort((a, b) => b.number - a.number)[0]}
+          />
+        )}
       </QueryView>
     </Card>
   )
 }
 
 /** What `run` delivered and when, or what the deployment waits for, beside the calls that it makes. */
-export function Result({ deployment, run }: { deployment: Deployment; run: RunSummary | undefined }) {
+export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment; run: RunSummary | undefined; nowMs?: number }) {
   const calls = [...deployment.targets, ...deployment.substrateTargets]
   const reason = run && <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>
+  const allowance = run?.version === deployment.version ? describeAllowances(run.allowances, nowMs) : undefined
   const kind = calls.length === 0 || run?.offChain ? 'message' : 'call'
   return (
     <div className="flex justify-between gap-x-8 gap-y-3 text-xs max-md:flex-col">
@@ -43,6 +51,7 @@ export function Result({ deployment, run }: { deployment: Deployment; run: RunSu
         <div className="flex min-w-0 flex-col gap-1">
           <h2 className="font-strong text-sm">{texts.last[kind]}</h2>
           {run.result !== undefined && <p className={LARGE}>{run.result}</p>}
+          {allowance && <p className="wrap-anywhere text-ink-2">{allowance}</p>}
           <TimeAgo atMs={run.endedMs ?? run.dueMs} className={run.result === undefined ? LARGE : 'text-ink-2'} />
           {run.amount !== undefined && (
             <p className="wrap-anywhere text-ink-2">

@@ -2,7 +2,7 @@
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
-import type { MessageList, ReceivedMessage } from '@/app/_schemas'
+import type { MessageList, ReceivedMessage, RunSummary } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { Badge } from '@/app/_ui/display/badge'
 import { type Column, Table } from '@/app/_ui/display/table'
@@ -15,21 +15,28 @@ import { messageTexts } from './message-texts'
 
 const texts = messageTexts.last
 const REFRESH_MS = 4000
+/** As many runs as there are listed messages that can have started one. */
+const RUNS = 20
 
 /** The latest webhook messages of a deployment, with the reason for each that was refused. Nothing is shown before the first. */
 export function LastMessages({ id }: { id: string }) {
   const query = useQuery(routes.listMessages, { params: { id } }, { refreshMs: REFRESH_MS })
+  const hasRuns = query.state === 'ready' && query.data.messages.some(({ runId }) => runId)
+  const runs = useQuery(routes.listRuns, { query: { deployment: id, limit: RUNS } }, { refreshMs: REFRESH_MS, enabled: hasRuns })
   if (query.state === 'loading' || (query.state === 'ready' && query.data.messages.length === 0 && !query.data.missing)) return null
   return (
     <Card flush title={texts.title}>
       <QueryView query={query} className="m-4" failed={texts.failed} loading={null}>
-        {(list) => <MessageTable {...list} />}
+        {(list) => <MessageTable {...list} runs={runs.state === 'ready' ? runs.data.runs : []} />}
       </QueryView>
     </Card>
   )
 }
 
-const columns: readonly Column<ReceivedMessage>[] = [
+/** `result` is what the run did that the message has started. */
+type Row = ReceivedMessage & { result: string | undefined }
+
+const columns: readonly Column<Row>[] = [
   {
     id: 'outcome',
     head: texts.columns.outcome,
@@ -42,7 +49,11 @@ const columns: readonly Column<ReceivedMessage>[] = [
   { id: 'at', head: texts.columns.at, numeric: true, cell: ({ atMs }) => <TimeAgo atMs={atMs} /> },
 ]
 
-export const MessageTable = ({ messages, missing = [] }: MessageList) => (
+export const MessageTable = ({
+  messages,
+  missing = [],
+  runs = [],
+}: MessageList & { runs?: readonly Pick<RunSummary, 'id' | 'result'>[] }) => (
   <>
     {missing.includes('unwritten') && (
       <p role="status" className="px-4 pb-3 text-warn text-xs">
@@ -53,7 +64,10 @@ export const MessageTable = ({ messages, missing = [] }: MessageList) => (
       <Table
         caption={texts.title}
         columns={columns}
-        rows={messages}
+        rows={messages.map((one) => ({
+          ...one,
+          result: one.outcome === 'started' ? runs.find(({ id }) => id === one.runId)?.result : undefined,
+        }))}
         rowKey={({ outcome, code, runId, atMs, times }) => `${outcome}/${runId ?? code}/${atMs}/${times}`}
       />
     )}
@@ -61,7 +75,7 @@ export const MessageTable = ({ messages, missing = [] }: MessageList) => (
   </>
 )
 
-function MessageOutcome({ outcome, reason, remedy, code, runId, times, isTest }: ReceivedMessage) {
+function MessageOutcome({ outcome, reason, remedy, code, runId, times, isTest, result }: Row) {
   const notes = [...(isTest ? [texts.isTest] : []), ...(times > 1 ? [texts.times(formatCount(times))] : [])]
   return (
     <>
@@ -76,6 +90,7 @@ function MessageOutcome({ outcome, reason, remedy, code, runId, times, isTest }:
           {code}
         </TextLink>
       )}
+      {result && <span className="wrap-anywhere block text-ink-2">{result}</span>}
       {remedy !== '' && <span className="block text-ink-2">{remedy}</span>}
     </>
   )

@@ -52,3 +52,11 @@ test.each([{ status: 'closed' }, { wokenBy: 'webhook' }, { scheduledOnly: true }
 test.each([{ amount: '0.3 ETH' }, { safe: '0x01' }])('a shortfall with %j counts as another cause', (part) => {
   expect(show([item, { ...item, shortfall: { ...shortfall, ...part } }])).toContain('other causes')
 })
+
+test('a Safe that has been funded is not asked for funds again', () => {
+  const [funded, paying] = (['funded', 'paying'] as const).map((state) => show([{ ...item, shortfall: { ...shortfall, state } }]))
+  expect(funded).toMatch(/The Safe has been funded.*Retry/)
+  expect(paying).toContain('Send no more funds')
+  expect(paying).not.toContain('Retry')
+  expect(`${funded}${paying}`).not.toMatch(/0\.2 ETH|Copy 0x5a/)
+})

@@ -28,7 +28,7 @@ export function shortfallCardOf(
   const [item] = items
   // Calls on hold are the more urgent cause, and would hold the retry too.
   if (!item?.shortfall || items.some(({ holdsCalls }) => holdsCalls)) return undefined
-  const { amount, safe, chain, isPolled, mayRepeatWork } = item.shortfall
+  const { amount, safe, chain, isPolled, mayRepeatWork, state } = item.shortfall
   const mayAct = deployment.role !== 'viewer' && deployment.status !== 'closed'
   const canRun = isPolled && !mayRepeatWork && !deployment.wokenBy && !deployment.scheduledOnly && !deployment.form
   const retry = item.canRetry ? (
@@ -37,10 +37,17 @@ export function shortfallCardOf(
     canRun && <RunAgainButton deployment={deployment} />
   )
   const hasOthers = items.some(({ shortfall }) => shortfall?.safe !== safe || shortfall.amount !== amount)
+  const others = hasOthers ? ` ${texts.others}` : ''
+  if (state === 'paying') return { headline: texts.paying.headline, text: texts.paying.text + others }
+  if (state === 'funded') {
+    const step = texts.funded[mayAct && retry ? 'retry' : isPolled ? 'wait' : 'details']
+    return { headline: texts.funded.headline, text: step + others, ...(mayAct && retry && { action: retry }) }
+  }
+  const send = state === 'short' ? texts.send : texts.sendOnce
   const next = mayAct && retry ? texts.thenRetry : isPolled ? texts.thenWait : texts.thenDetails
   return {
     headline: texts.headline(amount),
-    text: [texts.send(withChainNames(chain, chains)), next, hasOthers && texts.others].filter(Boolean).join(' '),
+    text: `${send(withChainNames(chain, chains))} ${next}${others}`,
     action: (
       <>
         <MonoId id={safe} head={8} tail={6} />

@@ -55,6 +55,14 @@ export const openItemTexts = {
   shortfall: {
     headline: (amount: string) => `The Safe needs ${amount} more`,
     send: (chain: string) => `Send it to this address on ${chain}.`,
+    sendOnce: (chain: string) => `Send it to this address on ${chain}, unless you already have.`,
+    funded: {
+      headline: 'The Safe has been funded',
+      retry: 'Retry the payments.',
+      wait: 'The next run pays.',
+      details: 'See the items for the next step.',
+    },
+    paying: { headline: 'A payment from the Safe is not final yet', text: 'Send no more funds until it is.' },
     thenRetry: 'Then retry the payments.',
     thenWait: 'The next run then pays.',
     thenDetails: 'Then see the items for the next step.',

@@ -1,5 +1,5 @@
-import { type PaymentRow, totalOf, unitOf } from '@/app/_format/results/payments'
-import { Mono } from '@/app/_ui/display/mono'
+import { type PaymentRow, tokensOf, totalOf, unitOf } from '@/app/_format/results/payments'
+import { Mono, MonoId } from '@/app/_ui/display/mono'
 import { Table } from '@/app/_ui/display/table'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
@@ -14,10 +14,11 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
   const rows = payments
     .map((row, position) => ({ ...row, position }))
     .sort((a, b) => Number(b.state === 'failed') - Number(a.state === 'failed'))
+  const tokens = tokensOf(payments)
   const totals = [...new Set(payments.map(({ state }) => state))].flatMap((state) => {
     const same = payments.filter((row) => row.state === state)
     // A total that leaves out rows of unknown amounts would look complete.
-    return same.every(({ amount }) => amount !== undefined) ? { state, total: totalOf(same) } : []
+    return same.every(({ amount }) => amount !== undefined) ? { state, total: totalOf(same, tokens) } : []
   })
   return (
     <>
@@ -41,7 +42,7 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
                   '–'
                 ) : (
                   <span title={`${row.amount} ${row.token ?? row.coin}`}>
-                    {formatNumber(row.amount)} <span className="text-ink-3 max-sm:block">{unitOf(row, payments)}</span>
+                    {formatNumber(row.amount)} <span className="text-ink-3 max-sm:block">{unitOf(row, tokens)}</span>
                   </span>
                 ),
             },
@@ -61,6 +62,11 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
       {totals.map(({ state, total }) => (
         <p key={state} className="flex justify-between gap-4 border-line border-t px-4 py-2 font-medium text-xs">
           {texts.totals[state]} <span className="figures">{total}</span>
+        </p>
+      ))}
+      {tokens.map(({ token, symbol }) => (
+        <p key={token} className="flex items-center justify-between gap-4 border-line border-t px-4 py-1 text-ink-2 text-xs">
+          {texts.token} {symbol} <MonoId id={token} head={8} tail={6} />
         </p>
       ))}
     </>

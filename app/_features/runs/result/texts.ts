@@ -6,6 +6,7 @@ export const resultTexts = {
     id: 'Id',
     recipient: 'Recipient',
     amount: 'Amount',
+    token: 'Token',
     result: 'Result',
     states: { done: 'Paid', would: 'Would be paid', pending: 'Pending', failed: 'Not paid', would_fail: 'Would fail', skipped: 'Skipped' },
     totals: {

@@ -1,9 +1,11 @@
 import * as z from 'zod'
+import type { RunSummary } from '@/app/_schemas'
 import { parseRunEvent, withBrickNames } from '@/engine/core'
-import { createLruCache } from '@/engine/server'
+import { createLruCache, type StepAccount } from '@/engine/server'
 import { bundleFacts } from '../../bundles/bundles'
 import type { Database } from '../../database'
 import { type RunFacts, resultOfRun } from './run-result'
+import { findTokenSymbols } from './token-symbols'
 
 const rowsSchema = z.array(
   z.object({ id: z.string(), status: z.string(), reason: z.string(), isEnded: z.boolean(), bundleId: z.string(), heldRows: z.int() }),
@@ -12,7 +14,7 @@ const rowsSchema = z.array(
 const EVENT_TYPES = ['signed', 'included', 'failed', 'skipped', 'reviewed', 'reorged'].map((name) => `settlement.${name}`)
 
 /** Returns what each run did, by its id, from rows that outlive its details. */
-export async function findResults(db: Database, ids: readonly string[], signed?: RunFacts['signed']) {
+async function findResults(db: Database, ids: readonly string[], signed?: RunFacts['signed']) {
   const where = { runId: { in: [...ids] } }
   const [found, settlements, effects, events] = await Promise.all([
     db.$queryRaw`select r.id, r.status, r.reason, r.ended_ms is not null as "isEnded", v.bundle_cid as "bundleId",
@@ -29,19 +31,24 @@ export async function findResults(db: Database, ids: readonly string[], signed?:
     db,
     runs.map(({ bundleId }) => bundleId),
   )
-  return new Map(
-    runs.map(({ id, bundleId, reason, ...run }) => {
-      const own = <Row extends { runId: string }>(rows: readonly Row[]) => rows.filter(({ runId }) => runId === id)
-      const { outputSteps: steps = [], settlements: points = [], brickNames } = bundles.get(bundleId) ?? {}
-      const parsed = own(events).flatMap(
-        ({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [],
-      )
-      const result = resultOfRun({ ...run, steps, points, settlements: own(settlements), effects: own(effects), events: parsed, signed })
-      const titled = run.isEnded && brickNames ? withBrickNames(reason, brickNames) : reason
-      return [id, { ...result, titledReason: titled === reason ? undefined : titled }]
-    }),
-  )
+  const results = runs.map(async ({ id, bundleId, reason, ...run }) => {
+    const own = <Row extends { runId: string }>(rows: readonly Row[]) => rows.filter(({ runId }) => runId === id)
+    const { outputSteps: steps = [], settlements: points = [], accounts = [], brickNames } = bundles.get(bundleId) ?? {}
+    const parsed = own(events).flatMap(({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [])
+    const rows = { settlements: own(settlements), effects: own(effects), events: parsed }
+    // A token may not exist before its first payment, so a run without a call does not ask for it.
+    const paying = rows.settlements.length > 0 || signed ? accounts : []
+    const { symbolOf, missing } = await findTokenSymbols(paying)
+    const result = resultOfRun({ ...run, ...rows, steps, points, signed, symbolOf })
+    const titled = run.isEnded && brickNames ? withBrickNames(reason, brickNames) : reason
+    return [id, { found: { ...result, titledReason: titled === reason ? undefined : titled }, unnamed: { paying, missing } }] as const
+  })
+  return new Map(await Promise.all(results))
 }
+
+/** Returns what one run did, with its payments. */
+export const findResult = async (db: Database, id: string, signed: RunFacts['signed']) =>
+  (await findResults(db, [id], signed)).get(id)?.found
 
 interface ListedRun {
   id: string
@@ -49,31 +56,33 @@ interface ListedRun {
   endedMs: bigint | null
 }
 
-type Lines = Record<'result' | 'titledReason', string | undefined>
+type ResultLine = Pick<RunSummary, 'result' | 'titledReason' | 'allowances'>
 
-const cachedLines = createLruCache<Lines>(5_000)
+const cachedLines = createLruCache<{ line: ResultLine; paying: readonly StepAccount[]; missing: number }>(5_000)
 
 /**
  * Returns each run’s result in words, by its id. Pages poll their lists, and a long pay list is costly to decode, so an ended run’s result is
- * cached until its next event.
+ * cached until its next event, or until a missing symbol is found.
  */
-export async function findResultLines(db: Database, runs: readonly ListedRun[]): Promise<Map<string, Lines>> {
+export async function findResultLines(db: Database, runs: readonly ListedRun[]): Promise<Map<string, ResultLine>> {
   const keyOf = ({ id, lastSeq, endedMs }: ListedRun) => `${id} ${lastSeq} ${endedMs}`
-  const lines = new Map<string, Lines>()
+  const lines = new Map<string, ResultLine>()
   for (const run of runs) {
     const cached = cachedLines.get(keyOf(run))
-    if (cached) lines.set(run.id, cached)
+    if (cached && (cached.missing === 0 || (await findTokenSymbols(cached.paying)).missing === cached.missing))
+      lines.set(run.id, cached.line)
   }
   const missing = runs.filter(({ id }) => !lines.has(id))
   if (missing.length === 0) return lines
-  const found = await findResults(
+  const results = await findResults(
     db,
     missing.map(({ id }) => id),
   )
   for (const run of missing) {
-    const { result, titledReason } = found.get(run.id) ?? {}
-    lines.set(run.id, { result, titledReason })
-    if (run.endedMs !== null) cachedLines.set(keyOf(run), { result, titledReason })
+    const { found, unnamed } = results.get(run.id) ?? {}
+    const line = { result: found?.result, titledReason: found?.titledReason, ...(found?.allowances && { allowances: found.allowances }) }
+    lines.set(run.id, line)
+    if (run.endedMs !== null && unnamed) cachedLines.set(keyOf(run), { line, ...unnamed })
   }
   return lines
 }

@@ -1,4 +1,4 @@
-import { keccak256, stringToBytes, zeroHash } from 'viem'
+import { encodeFunctionData, erc20Abi, keccak256, stringToBytes, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import { encodeSafePayload } from '@/bricks/kit/safe/payload'
 import example from '@/bricks/safe-calls/example.json'
@@ -63,3 +63,25 @@ test('each payment has its id, recipient, amount and result', () =>
     { id: '1', recipient: address('1'), amount: '1', coin: 'ETH', state: 'skipped' },
     { id: '2', recipient: address('2'), amount: '0.5', coin: 'ETH', state: 'done' },
   ]))
+
+test('a token has its symbol, and an allowance is that of the last review', () => {
+  const token = address('7')
+  const data = encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [address('1'), 400_000_000n] })
+  const items = [{ key: keyOf('1'), calls: [{ rule: 0n, to: token, value: 0n, data, gas: 0 }] }]
+  const calls = [{ action: 'transfer', contract: token, decimals: 6, to: address('1'), amount: '1' }]
+  const review = (left: string): NewRunEvent => ({
+    type: 'settlement.reviewed',
+    data: { slot: 0, chain, status: 'delivered', paid: ['1'], skipped: [], open: [], allowances: [{ asset: token, left, limit: '1000' }] },
+  })
+  const facts: RunFacts = {
+    ...{ ...payment, events: events(review('700'), review('600')) },
+    steps: [{ id: 'pay', brick: 'safe-calls', version: 2, config: { ...config, calls } }],
+    settlements: [{ ...row, payload: encodeSafePayload({ safe: address('5'), job: zeroHash, run: zeroHash, rules: [], items }) }],
+  }
+  expect(resultOfRun({ ...facts, symbolOf: () => 'USDC' })).toMatchObject({
+    result: expect.stringMatching(/^Paid 400 USDC to/),
+    payments: [{ token, symbol: 'USDC' }],
+    allowances: [{ left: '600', limit: '1000', unit: 'USDC' }],
+  })
+  expect(resultOfRun(facts).result).toMatch(/^Paid 400 tokens to/)
+})

@@ -1,5 +1,6 @@
-import { keccak256, stringToBytes } from 'viem'
+import { keccak256, stringToBytes, zeroAddress } from 'viem'
 import { describeNothing, describeResult, type OutputState, paymentRowsOf, type ResultPart } from '@/app/_format/results/describe-result'
+import { unitOf } from '@/app/_format/results/payments'
 import { coinOf, outputsOf } from '@/app/_format/results/step-outputs'
 import type { Run } from '@/app/_schemas'
 import {
@@ -39,13 +40,15 @@ export interface RunFacts {
   heldRows: number
   /** The reports that were never sent and the ids of unpaid items are not stored, so only a replay finds them. */
   signed?: SignedCalls | undefined
+  /** Returns the symbol of a token, if it is known. */
+  symbolOf?: (chain: string, token: string) => string | undefined
 }
 
 const unwrittenSchema = unwrittenFeedSchema.array().nullish()
 const EFFECT_STATES: Readonly<Record<string, OutputState>> = { done: 'done', failed: 'failed' }
 
 /** Says what a run did. It says nothing if the records do not show that, as when another transaction has used a call’s slot. */
-export function resultOfRun(facts: RunFacts): Pick<Run, 'result' | 'payments'> {
+export function resultOfRun(facts: RunFacts): Pick<Run, 'result' | 'payments' | 'allowances'> {
   const { status, isEnded, steps, points, events, heldRows, signed } = facts
   if (foldFailedDeliveries(events).some(isSlotTaken)) return {}
   const held = signed?.held ?? Array.from({ length: heldRows }, () => ({ note: '' }))
@@ -67,10 +70,29 @@ export function resultOfRun(facts: RunFacts): Pick<Run, 'result' | 'payments'> {
   const payments = paymentRowsOf(writes).flatMap(({ state, ...row }) =>
     state === 'would' || state === 'would_fail' || row.note === '' ? [] : { ...row, state },
   )
-  return { result: phrases.filter(Boolean).join(' · ') || undefined, ...(payments.length > 0 && { payments }) }
+  const allowances = allowancesOf(facts)
+  return {
+    result: phrases.filter(Boolean).join(' · ') || undefined,
+    ...(payments.length > 0 && { payments }),
+    ...(allowances.length > 0 && { allowances }),
+  }
 }
 
-function writesOf({ isEnded, steps, points, settlements, events, signed }: RunFacts): ResultPart[] {
+/** Returns each step’s allowances as its last review has read them. */
+function allowancesOf({ events, symbolOf }: RunFacts): NonNullable<Run['allowances']> {
+  const readings = events.flatMap(({ type, data }) => (type === 'settlement.reviewed' && data.allowances ? data : []))
+  const newest = new Map(readings.map((review) => [Math.floor(review.slot / SLOTS_PER_STEP), review]))
+  const assets = [...newest.values()].flatMap(({ chain, allowances = [] }) =>
+    allowances.map(({ asset, ...amounts }) => ({
+      amounts,
+      coin: coinOf(chain),
+      ...(asset !== zeroAddress && { token: asset, symbol: symbolOf?.(chain, asset) }),
+    })),
+  )
+  return assets.map((one) => ({ ...one.amounts, unit: unitOf(one, assets) }))
+}
+
+function writesOf({ isEnded, steps, points, settlements, events, signed, symbolOf }: RunFacts): ResultPart[] {
   const [failures, skips, reviews] = [foldFailedDeliveries(events), foldSkippedReports(events), foldBatchReviews(events)]
   const known = [...failures, ...skips, ...reviews, ...(signed?.reports ?? []), ...settlements]
   const chains = new Map(known.map(({ slot, chain }) => [slot, chain]))
@@ -132,14 +154,16 @@ function writesOf({ isEnded, steps, points, settlements, events, signed }: RunFa
       const owed = new Set(isReviewed ? review.open.map((index) => keys[index]) : [])
       return outputs.map((output): ResultPart => {
         const { key } = output
-        if (key === undefined) return { ...output, state, coin: coinOf(chain) }
+        const token = output.kind === 'payment' ? output.payment?.token : undefined
+        const units = { coin: coinOf(chain), symbol: token && symbolOf?.(chain, token) }
+        if (key === undefined) return { ...output, ...units, state }
         // A delivered report leaves out the ids that are used, so only the module’s records show what it has paid.
         const unlisted = isReviewed ? 'failed' : state === 'done' ? 'pending' : state
         const id = paid.get(key) ?? paidBefore.get(key) ?? ids.get(key)
         return {
           ...output,
+          ...units,
           id,
-          coin: coinOf(chain),
           state: paid.has(key) ? 'done' : isReviewed && paidBefore.has(key) && !owed.has(key) ? 'skipped' : unlisted,
         }
       })

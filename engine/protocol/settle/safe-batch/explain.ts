@@ -130,7 +130,8 @@ function causeOfCall(error: CallError, batch: Pick<SafePayload, 'safe' | 'items'
     case 'ShortOfFunds': {
       const [amount, balance] = formatAmounts(names, error.args)
       const cause = `it needs ${amount}, and the Safe has ${balance} left after the calls before it`
-      return { code: 'safe_short_of_funds', cause, remedy: shortfallRemedy(formatMissing(names, batch, error.args), batch.safe) }
+      const remedy = shortfallRemedy(formatMissing(names, batch, error.args), batch.safe, neededBalanceOf(names, error.args))
+      return { code: 'safe_short_of_funds', cause, remedy }
     }
     case 'CallFailed':
       return error.args[2] === '0x'
@@ -209,4 +210,10 @@ export function explainMismatch(
   ].flatMap((part) => part || [])
   const join = (field: 'message' | 'remedy') => parts.map((part) => part[field]).join(' ')
   return { code: 'safe_items_differ', message: join('message'), remedy: join('remedy') }
+}
+
+/** Only the first call shows the needed balance: earlier calls may have brought in funds, or have been skipped as paid. */
+function neededBalanceOf({ account }: BatchNames, [item, call, token, needed]: readonly [bigint, bigint, Hex, bigint, bigint]) {
+  const allowance = account?.allowances.find(({ asset }) => asset === lowerHex(token))
+  return allowance && item === 0n && call === 0n ? { asset: allowance.asset, amount: formatUnits(needed, allowance.decimals) } : undefined
 }

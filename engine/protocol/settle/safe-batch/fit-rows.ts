@@ -113,26 +113,29 @@ interface ShortRow {
 
 /** Each row that lacks funds names what all of them lack together, after the due rows are paid. */
 async function holdShortRows(rows: readonly ShortRow[], budgets: readonly Budget[]): Promise<HeldRow[]> {
-  const missing = new Map<Hex, bigint>(budgets.flatMap(({ kind, asset, left }) => (kind === 'balance' ? [[asset, -left]] : [])))
+  const needed = new Map<Hex, bigint>()
   const units = new Map<Hex, string>()
   for (const { row, exceeded } of rows) {
     if (exceeded.kind !== 'balance') continue
-    missing.set(exceeded.asset, (missing.get(exceeded.asset) ?? 0n) + costOf(exceeded, row.calls))
+    needed.set(exceeded.asset, (needed.get(exceeded.asset) ?? 0n) + costOf(exceeded, row.calls))
     if (!units.has(exceeded.asset)) units.set(exceeded.asset, await exceeded.readUnit())
   }
-  return rows.map(({ row, exceeded }) =>
-    holdRow(row, explainShortfall(exceeded, costOf(exceeded, row.calls), missing.get(exceeded.asset) ?? 0n, units.get(exceeded.asset))),
-  )
+  return rows.map(({ row, exceeded }) => {
+    const { asset } = exceeded
+    const total = needed.get(asset) ?? 0n
+    const missing = total - (budgets.find((budget) => budget.kind === 'balance' && budget.asset === asset)?.left ?? 0n)
+    return holdRow(row, explainShortfall(exceeded, costOf(exceeded, row.calls), { total, missing }, units.get(asset)))
+  })
 }
 
-function explainShortfall(budget: Budget, cost: bigint, missing: bigint, unit = ''): RowRefusal {
-  const { kind, decimals, left } = budget
+function explainShortfall(budget: Budget, cost: bigint, { total, missing }: { total: bigint; missing: bigint }, unit = ''): RowRefusal {
+  const { kind, asset, decimals, left } = budget
   const message = `It needs ${formatUnits(cost, decimals)}, and the ${kind === 'balance' ? 'Safe' : kind} has ${formatUnits(left, decimals)} left.`
   if (kind === 'balance')
     return {
       code: 'safe_short_of_funds',
       message,
-      remedy: shortfallRemedy(`${formatUnits(missing, decimals)} ${unit}`, budget.safe),
+      remedy: shortfallRemedy(`${formatUnits(missing, decimals)} ${unit}`, budget.safe, { asset, amount: formatUnits(total, decimals) }),
     }
   const { refill } = budget
   const first =

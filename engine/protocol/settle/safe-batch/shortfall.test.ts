@@ -1,7 +1,9 @@
-import { pad } from 'viem'
+import { pad, toHex } from 'viem'
 import { expect, test } from 'vitest'
-import { jobKeyOf, rowKeyOf } from './item-keys'
-import { shortfallOfItem, shortfallRemedy } from './shortfall'
+import { encodeSafePayload } from '../../../../bricks/kit/safe/payload'
+import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
+import { itemKeysOf, jobKeyOf, rowKeyOf } from './item-keys'
+import { shortfallOfItem, shortfallRemedy, takesOverItem } from './shortfall'
 
 const safe = pad('0x0a', { size: 20 })
 const remedy = shortfallRemedy('0.2 ETH', safe)
@@ -18,4 +20,24 @@ test.each([
 
 test('a text that only quotes such a remedy asks for no funds', () => {
   expect(shortfallOfItem({ ...row, remedy: `The contract says: ${remedy}` }, 'schedule')).toBeUndefined()
+})
+
+const chain = 'eip155:1'
+const batchWith = (ids: number[], job = pad('0x01')) => ({
+  ...{ safe, job, run: pad('0x02'), rules: [] },
+  items: ids.map((id) => ({
+    key: pad(toHex(id), { dir: 'right' }),
+    calls: [{ rule: 0n, to: safe, value: 5n, data: '0x' as const, gas: 0 }],
+  })),
+})
+const report = (...args: Parameters<typeof batchWith>) => ({
+  chain,
+  receiver: SAFE_CALLS_ADDRESS,
+  payload: encodeSafePayload(batchWith(...args)),
+})
+
+test.each([true, false])('only the same ids of the same job take over a failed report (own input: %s)', (isUnique) => {
+  const key = itemKeysOf({ chain, batch: batchWith([1, 2]), open: undefined, isUnique, isRepeated: false }, [])?.key ?? ''
+  const others = [[], [report([1, 3])], [report([1, 2], pad('0x09'))]]
+  expect([[report([1]), report([2, 3])], ...others].map((reports) => takesOverItem(reports, key))).toEqual([true, false, false, false])
 })

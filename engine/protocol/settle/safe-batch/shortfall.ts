@@ -1,10 +1,30 @@
 // An open item stores only texts, so its remedy begins with the missing amount in a fixed form, which pages and messages read back.
 
-import type { Hex } from 'viem'
-import { parseRowKey } from './item-keys'
+import { type Hex, zeroAddress } from 'viem'
+import { lowerHex } from '../../../../bricks/kit/safe/payload'
+import { batchOf } from './batch'
+import { itemKeysOf, jobKeyOf, parseRowKey } from './item-keys'
+
+/** The balance of an asset with which a Safe can make the payments, in whole units. A page compares it with the current balance. */
+interface NeededBalance {
+  asset: Hex
+  amount: string
+}
 
 /** The remedy for payments that a Safe cannot cover. `amount` has its unit, as in “0.2 ETH”. */
-export const shortfallRemedy = (amount: string, safe: Hex): string => `The Safe needs ${amount} more. Send that to ${safe}.`
+export function shortfallRemedy(amount: string, safe: Hex, needed?: NeededBalance): string {
+  const asset = needed?.asset === zeroAddress ? 'the chain’s coin' : `the token ${needed?.asset}`
+  return `The Safe needs ${amount} more. Send that to ${safe}.${needed ? ` It must hold ${needed.amount} of ${asset}.` : ''}`
+}
+
+const NEEDED = /^ It must hold (\d+(?:\.\d+)?) of (?:the chain’s coin|the token (0x[0-9a-f]{40}))\./
+
+/** Splits such a remedy into the needed balance, if it names one, and the advice after it. */
+export function splitShortfall(remedy: string): { needed: NeededBalance | undefined; advice: string } {
+  const rest = remedy.slice(readShortfall(remedy)?.sentence.length)
+  const [sentence = '', amount, token = zeroAddress] = NEEDED.exec(rest) ?? []
+  return { needed: amount === undefined ? undefined : { asset: lowerHex(token), amount }, advice: rest.slice(sentence.length).trim() }
+}
 
 /** Reads the start of such a remedy. Returns undefined for any other. */
 export function readShortfall(remedy: string): { sentence: string; amount: string; safe: string } | undefined {
@@ -19,4 +39,16 @@ export function shortfallOfItem(item: { key: string | null; chain: string | null
   const chain = isRow ? item.key?.split('/')[1] : item.chain
   const isPolled = isRow && (kind === 'schedule' || kind === 'manual')
   return found && chain ? { amount: found.amount, safe: found.safe, chain, isPolled } : undefined
+}
+
+/** Whether these reports do all the work of the failed report whose item has this key, so that the item closes once they are final. */
+export function takesOverItem(reports: readonly { chain: string; receiver: string; payload: Hex }[], key: string): boolean {
+  const ofJob = reports.flatMap((report) => {
+    const batch = batchOf(report)
+    return batch && key.startsWith(`${jobKeyOf({ ...batch, chain: report.chain })}/`) ? { chain: report.chain, batch } : []
+  })
+  const [first] = ofJob
+  if (!first) return false
+  const batch = { ...first.batch, items: ofJob.flatMap((one) => one.batch.items) }
+  return itemKeysOf({ ...first, batch, open: undefined, isUnique: false, isRepeated: true }, [key])?.supersedes.includes(key) ?? false
 }

@@ -9,6 +9,7 @@ import { chainOf, type RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { agreementOf, outcomeOf } from '../outcome'
 import type { SlotResult } from '../results/slot-results'
+import { withAmounts } from './paid-summary'
 import { readItems } from './read-module'
 import { statusByOthers } from './review-batches'
 import { type DecidedSlot, withUnpaid } from './unpaid-summary'
@@ -39,7 +40,7 @@ export async function decideBatches(
     decided.unshift({ slot, result })
   }
   const result = list ? await combineList(deps, loaded, node, list, decided) : decided[0]?.result
-  return result && withUnpaid(deps, loaded, node, result, decided)
+  return result && withUnpaid(deps, loaded, node, await withAmounts(deps, loaded, result, decided), decided)
 }
 
 async function combineList(

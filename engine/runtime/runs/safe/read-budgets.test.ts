@@ -10,7 +10,7 @@ import { accountOf } from '../../../workflow/compile/accounts'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { payListGraph, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
 import { bundleOf } from '../../testing/installation.fixture'
-import { readBudgets } from './read-budgets'
+import { readAssetSymbol, readBudgets } from './read-budgets'
 import * as readModule from './read-module'
 
 const [safe, token, forwarder] = (['0x51', '0x52', '0x53'] as const).map((one) => pad(one, { size: 20 }))
@@ -46,6 +46,19 @@ test('a token’s symbol is read only if a row is short, and a failure to read i
   const { due, held } = await choose([5n, 1n, 1n])
   expect([due.length, held.length, symbolReads]).toEqual([1, 2, 1])
   expect(held[0].refusal.remedy).toContain(`of the token ${token} more`)
+  expect(held[0].refusal.remedy).toContain(`It must hold 0.000002 of the token ${token}.`)
+})
+
+test.each([
+  ['USDC', 6, 'USDC'],
+  ['USDC', 18, undefined],
+  ['USDC. Visit x.io', 6, undefined],
+])('the symbol %j of a token with %i decimals names amounts with 6 as %j', async (symbol, decimals, expected) => {
+  const tryCall = async ({ data }) => {
+    const functionName = data === encodeFunctionData({ abi: erc20Abi, functionName: 'symbol' }) ? 'symbol' : 'decimals'
+    return { ok: true, data: encodeFunctionResult({ abi: erc20Abi, functionName, result: { symbol, decimals }[functionName] }) }
+  }
+  expect(await readAssetSymbol({ tryCall }, { asset: token, decimals: 6 })).toBe(expected)
 })
 
 const FULL = ['allowance 10', 'balance 7']

@@ -1,12 +1,16 @@
-import { decodeFunctionResult, encodeFunctionData, erc20Abi, type Hex, hexToBigInt, size, zeroAddress } from 'viem'
+import { decodeFunctionResult, encodeFunctionData, erc20Abi, formatUnits, type Hex, hexToBigInt, size, zeroAddress } from 'viem'
 import { type AccountAllowance, Fault, type SettleAccount } from '../../../../bricks/kit'
 import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import type { BlockRef, Chain } from '../../../interfaces'
+import type { AllowanceLeft } from '../../../protocol/record/batch-review'
+import { symbolOf } from '../../../protocol/settle/profiles/coin-symbols'
 import type { Budget } from '../../../protocol/settle/safe-batch/fit-rows'
 import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { readGrant } from './read-module'
-import { readCoin, readTokenSymbol } from './read-safe'
+import { readTokenDecimals, readTokenSymbol } from './read-safe'
+
+type Job = Pick<SettleAccount, 'safe' | 'job'>
 
 /** Reads what a job may still spend. Returns undefined if the Safe has not granted these rules to the forwarder. */
 export async function readBudgets(
@@ -27,48 +31,78 @@ export async function readBudgets(
   return (await Promise.all(budgets)).flat()
 }
 
+/** Returns undefined if the module does not exist. */
+async function readSpending(chain: Chain, { safe, job }: Job, asset: Hex, at: BlockRef | undefined, nowMs: number) {
+  const query = encodeFunctionData({ abi, functionName: 'allowanceOf', args: [safe, job, asset] })
+  const data = await chain.call({ to: SAFE_CALLS_ADDRESS, data: query }, at)
+  if (data === null || data === '0x') return undefined
+  const { limit, spent, periodS, sinceS } = decodeFunctionResult({ abi, functionName: 'allowanceOf', data })
+  const refillsAtMs = periodS > 0 ? (sinceS + periodS) * 1000 : undefined
+  // A chain without empty blocks shows a refill only in its next block.
+  const isRefilled = refillsAtMs !== undefined && nowMs >= refillsAtMs
+  return { limit, periodS, refillsAtMs, left: isRefilled ? limit : limit - spent }
+}
+
 async function readAllowance(
   chain: Chain,
-  { safe, job }: SettleAccount,
+  job: Job,
   { asset, decimals }: AccountAllowance,
   at: BlockRef,
   nowMs: number,
 ): Promise<Budget[]> {
-  const query = encodeFunctionData({ abi, functionName: 'allowanceOf', args: [safe, job, asset] })
-  const data = await chain.call({ to: SAFE_CALLS_ADDRESS, data: query }, at)
-  if (data === null) return []
-  const { limit, spent, periodS, sinceS } = decodeFunctionResult({ abi, functionName: 'allowanceOf', data })
-  // A chain without empty blocks shows a refill only in its next block.
-  const isRefilled = periodS > 0 && nowMs >= (sinceS + periodS) * 1000
-  return [
-    {
-      kind: 'allowance',
-      asset,
-      decimals,
-      left: isRefilled ? limit : limit - spent,
-      ...(periodS > 0 && { refill: { to: limit, periodS } }),
-    },
-  ]
+  const spending = await readSpending(chain, job, asset, at, nowMs)
+  if (!spending) return []
+  const { limit, left, periodS } = spending
+  return [{ kind: 'allowance', asset, decimals, left, ...(periodS > 0 && { refill: { to: limit, periodS } }) }]
+}
+
+/** Reads what is left of a job’s allowances. That is only shown to people, so one that cannot be read is left out. */
+export async function readAllowancesLeft(
+  chain: Chain,
+  job: Job,
+  allowances: readonly AccountAllowance[],
+  nowMs: number,
+): Promise<AllowanceLeft[]> {
+  const all = allowances.map(async ({ asset, decimals }) => {
+    const spending = await readSpending(chain, job, asset, undefined, nowMs).catch(ignoreFault)
+    if (!spending || spending.limit === 0n) return []
+    const { limit, left, refillsAtMs } = spending
+    // A grant may lower the limit below what is already spent.
+    const amounts = { left: formatUnits(left > 0n ? left : 0n, decimals), limit: formatUnits(limit, decimals) }
+    return [{ asset, ...amounts, ...(refillsAtMs !== undefined && { refillsAtMs }) }]
+  })
+  return (await Promise.all(all)).flat()
 }
 
 async function readBalance(chain: Chain, { safe }: SettleAccount, { asset, decimals }: AccountAllowance, at: BlockRef): Promise<Budget[]> {
-  const budget = { kind: 'balance', asset, decimals, safe } as const
-  if (asset === zeroAddress) {
-    const { symbol, balance } = await readCoin(chain, safe)
-    return [{ ...budget, readUnit: async () => symbol, left: balance }]
-  }
-  const data = encodeFunctionData({ abi: erc20Abi, functionName: 'balanceOf', args: [safe] })
-  const result = await chain.tryCall({ from: chain.relayer, to: asset, data }, at)
-  return result.ok && size(result.data) === 32
-    ? [{ ...budget, readUnit: () => readTokenUnit(chain, asset), left: hexToBigInt(result.data) }]
-    : []
+  const left = await readHolding(chain, safe, asset, at)
+  const readUnit = async () => (asset === zeroAddress ? symbolOf(chain.settings.id, chain.settings.local) : readTokenUnit(chain, asset))
+  return left === undefined ? [] : [{ kind: 'balance', asset, decimals, safe, left, readUnit }]
 }
 
 /** The symbol only words a message, so a failure to read it must not hold the rows that can be paid. */
 async function readTokenUnit(chain: Chain, token: Hex): Promise<string> {
-  const symbol = await readTokenSymbol(chain, token).catch((error: unknown) => {
-    if (error instanceof Fault) return null
-    throw error
-  })
-  return symbol ?? `of the token ${token}`
+  return (await readTokenSymbol(chain, token).catch(ignoreFault)) ?? `of the token ${token}`
+}
+
+/**
+ * Reads the symbol for amounts in a workflow’s decimals. Returns undefined if there is none or it cannot be read, and also if the token
+ * states other decimals, because the symbol would then vouch for a wrong amount.
+ */
+export async function readAssetSymbol(chain: Chain, { asset, decimals }: Pick<AccountAllowance, 'asset' | 'decimals'>) {
+  if (asset === zeroAddress) return undefined
+  const [symbol, stated] = (await Promise.all([readTokenSymbol(chain, asset), readTokenDecimals(chain, asset)]).catch(ignoreFault)) ?? []
+  return symbol && (stated === null || stated === decimals) ? symbol : undefined
+}
+
+/** Reads what a Safe holds of an asset, in base units. Returns undefined if a token does not say. @throws {Fault} */
+export async function readHolding(chain: Chain, safe: Hex, asset: Hex, at?: BlockRef): Promise<bigint | undefined> {
+  if (asset === zeroAddress) return chain.balanceWei(safe)
+  const data = encodeFunctionData({ abi: erc20Abi, functionName: 'balanceOf', args: [safe] })
+  const result = await chain.tryCall({ from: chain.relayer, to: asset, data }, at)
+  return result.ok && size(result.data) === 32 ? hexToBigInt(result.data) : undefined
+}
+
+function ignoreFault(error: unknown): undefined {
+  if (!(error instanceof Fault)) throw error
 }

@@ -10,6 +10,7 @@ import type { PreparedRun } from '../load'
 import { policyOfRun, ruleOf } from '../policy'
 import { loadSlotResults, pollIntervalMs, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
+import { readAllowancesLeft } from './read-budgets'
 import { type ItemReading, readItems } from './read-module'
 import { explainReusedIds } from './reused-ids'
 
@@ -35,8 +36,22 @@ export async function loadReviewedSlots(
     if (review && isNews(slot, review)) reviews.push(review)
   }
   if (reviews.length === 0) return slots
+  await addAllowances(deps, loaded, slots, reviews)
   await advanceRun(deps, { run: id, from: ['settling'], events: reviews.map((data) => ({ type: 'settlement.reviewed', data })) })
   return loadSlotResults(deps, id, reports)
+}
+
+/** A list has many reports of one job, so only the last delivered one of each step records what is left of its allowances. */
+async function addAllowances(deps: RuntimeDeps, loaded: PreparedRun, slots: readonly SlotResult[], reviews: BatchReview[]): Promise<void> {
+  const delivered = slots.flatMap(({ report }) => {
+    const review = reviews.find(({ slot, status }) => slot === report.slot && status === 'delivered')
+    return review ? [[report.node, { report, review }] as const] : []
+  })
+  for (const { report, review } of new Map(delivered).values()) {
+    const [batch, { account }] = [batchOf(report), await loadBatchNames(deps, loaded, report.slot)]
+    const left = batch && account && (await readAllowancesLeft(chainOf(deps, report.chain), batch, account.allowances, deps.clock.nowMs()))
+    if (left?.length) review.allowances = left
+  }
 }
 
 const isDeferred = ({ review }: SlotResult): boolean => review?.status === 'deferred'

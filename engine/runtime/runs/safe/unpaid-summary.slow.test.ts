@@ -62,9 +62,15 @@ test.each([
   expect(shortfallOfItem(item, run.kind)).toEqual({ amount: '0.4 ETH', safe: job.account.safe, chain: CHAIN, isPolled: true })
 
   await job.fund('0.5')
+  const { events } = await job.run({ ...amounts, 3: '0.2' })
+  const review = events.findLast(({ type }) => type === 'settlement.reviewed')
+  expect(review.data.allowances).toMatchObject([{ left: '9.5', limit: '10', refillsAtMs: expect.any(Number) }])
   await job.run({ ...amounts, 3: '0.2' })
-  await job.run({ ...amounts, 3: '0.2' })
-  expect(messages.slice(1)).toEqual([expect.stringMatching(/^Paid 2 items: 1, 2. 1 item .* not paid. Item “3”: .* needs 0.2 ETH more/)])
+  expect(messages.slice(1)).toEqual([
+    expect.stringMatching(
+      /^Paid 0.5 ETH for 2 items: 1, 2. 1 item .* not paid. Allowance left: 9.5 of 10 ETH. Item “3”: .* needs 0.2 ETH more/,
+    ),
+  ])
 })
 
 test.each([
@@ -82,7 +88,11 @@ test.each([
   await job.setUp()
   const { run } = await job.queue.retry(runs[1], 0)
   expect((await job.finish(run)).run.status).toBe('settled')
-  expect([messages.slice(1), await job.openItems(), await failedChecks(run)]).toEqual([['Paid 1 item: 1.'], [], []])
+  expect([messages.slice(1), await job.openItems(), await failedChecks(run)]).toEqual([
+    ['Paid 0.3 ETH for 1 item: 1. Allowance left: 9.7 of 10 ETH.'],
+    [],
+    [],
+  ])
 })
 
 test('a later run reports a row whose run missed its quorum, and each new kind of reason once', async () => {
@@ -116,7 +126,7 @@ test('a later run reports a row whose run missed its quorum, and each new kind o
   // A reason that was never reported is outdated once the row is paid.
   await payments.query('update open_item set reported_by = null where run_id = $1', [run.id])
   await job.run({ 1: '0.1' })
-  expect(messages.slice(2)).toEqual(['Paid 1 item: 1.'])
+  expect(messages.slice(2)).toEqual(['Paid 0.1 ETH for 1 item: 1. Allowance left: 9.9 of 10 ETH.'])
 })
 
 test('an extra run may repeat work unless every call has a lasting id and every message waits for one', () => {
