@@ -62,3 +62,23 @@ test('the checklist records a consumer only if one is given', async () => {
   for (const args of [[], ['--consumer', 'none']]) await run(['checklist', ...args], {}, methods)
   expect(methods.setConsumer.mock.calls).toEqual([[{ params: { id }, body: { consumer: null } }]])
 })
+
+test.each([
+  ['pause', { kind: 'aave' }, /^Warning: Aave/],
+  ['close', { kind: 'aave' }, /^Warning: Aave/],
+  ['pause', { kind: 'of-a-later-release' }, /^Warning: Lending markets/],
+  ['pause', null, /^$/],
+  ['resume', { kind: 'aave' }, /^$/],
+])('%s with the consumer %j prints %s', async (action, consumer, warning) => {
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+  const status = action === 'resume' ? 'paused' : 'running'
+  const send = vi.fn()
+  const client = {
+    getOwner: async () => ({ nextNonce: 1, nowMs: 0 }),
+    getDeployment: async () => ({ id, owner: id, instance: 'test', name: 'Feed', status, consumer }),
+    [`${action}Deployment`]: send,
+  }
+  await control.setStatus(client, { owner: id, address: `0x${'01'.repeat(20)}`, sign: (act) => act }, action, { id })
+  expect(error.mock.calls.join('\n')).toMatch(warning)
+  expect(send).toHaveBeenCalledOnce()
+})

@@ -235,7 +235,7 @@ function printDiagnostics({ diagnostics }: DryRunResult): void {
 const NEEDS_CONFIRMING = ['source_changed', 'value_empty', 'out_of_bounds', 'source_deviates', 'rate_above_limit', 'pool_too_thin']
 
 /** Returns the options of `phat confirm` for each reader or listed source that refused or doubted its response. */
-function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): string[][] {
+export function readersToConfirm(graph: Graph, { steps, diagnostics }: DryRunResult): string[][] {
   const isDoubted = (id: string) => diagnostics.some(({ node, code }) => node === id && code === 'doubtful_input')
   const hasRefused = (id: string) => Object.hasOwn(steps, id) && steps[id]?.state === 'fault'
   return graph.nodes.flatMap(({ id, brick, config }) => {

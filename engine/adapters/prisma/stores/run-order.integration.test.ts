@@ -1,5 +1,7 @@
+import { zeroAddress } from 'viem'
 import { afterAll, describe, expect, test } from 'vitest'
 import { DAY_MS } from '../../../../bricks/kit/time/day'
+import { MESSAGES_LOST, SETTINGS_LOST } from '../../../protocol/health/open-items'
 import { connect } from '../connect'
 import { addDeployment, addSettledRuns } from '../settled-runs.fixture'
 import { createStore } from '../store'
@@ -184,4 +186,186 @@ test('secrets that are added never replace one of the same name', async () => {
   await store.addSecrets([secretOf('A', 'old.example')], 1)
   expect(await store.addSecrets([secretOf('A', 'new.example'), secretOf('B', 'new.example')], 2)).toEqual(['B'])
   expect(await store.secrets(word('05'), ['A'])).toMatchObject([{ hosts: ['old.example'] }])
+})
+
+const insert = (table: string, row: object) =>
+  client.query(`insert into ${table} (${Object.keys(row)}) values (${Object.keys(row).map((_, at) => `$${at + 1}`)})`, Object.values(row))
+const setRun = (run: { id: string }, change: string) => client.query(`update run set ${change} where id = $1`, [run.id])
+const addItem = (run: { id: string; number: number; deploymentId: string }, fields = {}) =>
+  insert('open_item', {
+    ...{ run_id: run.id, slot: -1, deployment_id: run.deploymentId, run_number: run.number },
+    ...{ kind: 'trigger', reason: '', remedy: '', opened_ms: 7, ...fields },
+  })
+
+describe('deleting old runs', () => {
+  /** Adds three runs that have ended, and are counted. The first is scheduled, and ended at 1000. */
+  async function addOldRuns() {
+    const { id, runs } = await addDeployment(client, { count: 3 })
+    await client.query(`insert into usage (deployment_id, counted, unended, bytes) values ($1, 3, '{}', 0)`, [id])
+    await client.query('update agreement set judged = true where run_id = any($1)', [runs.map((run) => run.id)])
+    await setRun(runs[0], `trigger_key = 'cron:' || due_ms, ended_ms = 1000`)
+    async function fateOfFirst() {
+      await store.deleteRuns(0, 10_000, 100)
+      const sql = `select 'kept' as fate from run where id = $1 union select 'id kept' from deleted_run where id = $1`
+      return (await client.query(sql, [runs[0].id])).rows[0]?.fate ?? 'gone'
+    }
+    return { id, runs, fateOfFirst }
+  }
+
+  test.each([
+    ['a call', 0, 2, 'kept'],
+    ['a call, by a run that is gone', 0, 9, 'gone'],
+    ['a trigger', -1, 2, 'gone'],
+  ])('the fate of a run after the retry of %s', async (_, slot, retry, fate) => {
+    const { runs, fateOfFirst } = await addOldRuns()
+    await addItem(runs[0], { slot, closed_ms: 8, closed_as: 'retried', retry_run_id: runs[retry]?.id ?? word('ff') })
+    expect(await fateOfFirst()).toBe(fate)
+  })
+
+  test.each([
+    [1, 60_999, 'id kept'],
+    [2, 60_999, 'id kept'],
+    [1, 61_000, 'gone'],
+    [0, 0, 'gone'],
+  ])('if the search for calls of version %i has reached %i, a run’s fate is: %s', async (version, time_ms, fate) => {
+    const { id, fateOfFirst } = await addOldRuns()
+    await insert('call_scan', { deployment_id: id, chain: 'eip155:1', version, time_ms, searched_ms: 0 })
+    expect(await fateOfFirst()).toBe(fate)
+  })
+})
+
+test.each([
+  [2, 30 * DAY_MS, true],
+  [3, 7 * DAY_MS - 1, true],
+  [3, 7 * DAY_MS, false],
+])('whether the search for calls keeps its place for version %i, made %i ms later, is %s', async (n, laterMs, isKept) => {
+  const [{ id }, chain] = [await addDeployment(client), 'eip155:1']
+  await store.openCallScans(id, 1, [chain])
+  await store.moveCallScans([id], chain, { number: 9n, timeMs: 9 })
+  await insert('deployment_version', { deployment_id: id, n, bundle_cid: id, signed_act: {}, created_ms: 9 + laterMs })
+  await store.openCallScans(id, n, [chain, 'eip155:2'])
+  await store.openCallScans(id, 1, [chain])
+  expect((await store.callScans([id])).toSorted((a, b) => a.chain.localeCompare(b.chain))).toMatchObject([
+    { version: n, ...(isKept ? { block: 9n, timeMs: 9 } : { block: null, timeMs: 9 + laterMs }) },
+    { block: null, timeMs: 9 + laterMs, searchedMs: 9 + laterMs - 7 * DAY_MS },
+  ])
+})
+
+describe('the watermark of a queue', () => {
+  const unended = 'ended_ms = null, due_ms = 50'
+
+  test.each([
+    [`status = 'due', turn = 'waiting'`, 50],
+    [`status = 'due'`, 100],
+    [`status = 'due', turn = 'waiting', act = '{}'`, 100],
+    [`status = 'observing', turn = 'active'`, 50],
+    [`status = 'attesting', turn = 'active'`, 50],
+    [`status = 'settling', turn = 'active'`, 50],
+    [`status = 'settling'`, 100],
+    [`status = 'settling', turn = 'active', act = '{}'`, 100],
+    [`status = 'settling', turn = 'passed', released = true`, 100],
+  ])('with a run that has %s is %i', async (change, ms) => {
+    const { id, runs } = await addDeployment(client, { count: 1 })
+    await setRun(runs[0], `${unended}, ${change}`)
+    expect([await store.queueWatermark(id, 100, 0), await store.queueWatermark(id, 40, 0)]).toEqual([ms, 40])
+  })
+
+  test('stays at a pending effect and at lost messages, but not at a failed message', async () => {
+    const { id, runs } = await addDeployment(client, { count: 3 })
+    await setRun(runs[0], `${unended}, status = 'settling', turn = 'passed', waits_for = 'effect_retry'`)
+    await insert('effect', { run_id: runs[0].id, step: 'send', status: 'pending', created_ms: 0 })
+    await setRun(runs[1], 'due_ms = 10')
+    await addItem(runs[1])
+    expect(await store.queueWatermark(id, 100, 0)).toBe(50)
+    await setRun(runs[2], 'due_ms = 20')
+    await addItem(runs[2], { key: MESSAGES_LOST })
+    expect(await store.queueWatermark(id, 100, 0)).toBe(20)
+    await client.query('update open_item set closed_ms = 8 where deployment_id = $1', [id])
+    expect(await store.queueWatermark(id, 100, 0)).toBe(50)
+  })
+
+  test('of chain events is the oldest block time of the cursor, the sightings and the unfinished runs', async () => {
+    const { id, runs } = await addDeployment(client, { count: 1 })
+    const at = (timeMs: number) => ({ block: { timeMs } })
+    await insert('chain_cursor', { deployment_id: id, chain: 'eip155:9', brick: 'chain-event', since_ms: 5, place: at(90) })
+    expect(await store.queueWatermark(id, 100, 0)).toBe(90)
+    await insert('sighting', { deployment_id: id, key: 'a', name: 'a', position: [1], input: at(80), until_ms: 1 })
+    expect(await store.queueWatermark(id, 100, 0)).toBe(80)
+    await setRun(runs[0], `${unended}, status = 'due', turn = 'waiting', input = '${JSON.stringify(at(70))}'`)
+    expect(await store.queueWatermark(id, 100, 0)).toBe(70)
+  })
+
+  test('is unknown after a restore, until the nodes have returned theirs', async () => {
+    const { id } = await addDeployment(client)
+    expect(await store.queueWatermark(id, 100, 5)).toBeNull()
+    await store.finishRecall({ id, requests: 0 }, 5)
+    expect(await store.queueWatermark(id, 100, 5)).toBe(100)
+  })
+})
+
+test.each([
+  ['observing', 'precondition', {}, 'precondition'],
+  ['observing', 'precondition', { waitsFor: null }, null],
+  ['observing', 'precondition', { to: 'attesting' }, null],
+  ['observing', 'precondition', { waitsFor: 'owner' }, 'owner'],
+  ['observing', 'owner', { waitsFor: 'precondition' }, 'owner'],
+  ['observing', 'owner', { to: 'cancelled', endedMs: 2 }, null],
+  ['settling', 'effect_retry', { waitsFor: 'relayer' }, 'effect_retry'],
+  ['settling', 'effect_retry', { waitsFor: 'effect_attempt', retryingSinceMs: 1 }, 'effect_attempt'],
+  ['settling', 'effect_retry', { endedMs: null }, null],
+])('a run that is %s and waits for %s, after the change %j, waits for %s', async (status, waitsFor, change, expected) => {
+  const [run] = (await addDeployment(client, { count: 1 })).runs
+  const retrying = status === 'settling' ? 1 : null
+  await setRun(run, `kind = 'event', status = '${status}', waits_for = '${waitsFor}', ended_ms = null, retrying_since_ms = ${retrying}`)
+  await client.query('select advance_run($1::jsonb)', [{ run: run.id, from: [status], atMs: 2, ...change }])
+  expect((await client.query('select waits_for from run where id = $1', [run.id])).rows).toEqual([{ waits_for: expected }])
+})
+
+test('a transfer records the paydays that it may have missed, and a new owner ends what the former one has handed out', async () => {
+  const id = word('d1')
+  const version = { n: 1, bundleId: id, bundleText: '' }
+  const apply = (owner: string, nonce: number, seen: unknown, fields: object) =>
+    store.applyAct({
+      ...{ signed: { act: { instance: 'test', action: 'deploy', owner, nonce }, signature: '0x' }, message: '', atMs: 50, balancePha: 0 },
+      ...{ seen, deployment: { id, status: 'running', stakePha: 1, nextMs: null, paydaysFromMs: 20, ...fields } },
+    })
+  expect(await apply(word('d2'), 1, undefined, { version })).toBe('applied')
+  for (const member of ['d2', 'd4']) {
+    await insert('member', { id: member, name: member, role: 'admin', wallet: word(member), created_ms: 0 })
+    for (const kind of ['invitation', 'node_invitation', 'link'])
+      await insert('pass', { id: `${member} ${kind}`, kind, hash: `${member} ${kind}`, name: '', maker_id: member, created_ms: 0 })
+  }
+  expect(await apply(word('d3'), 2, await store.deployment(id), {})).toBe('applied')
+  const ended = await client.query('select id from pass where ended_ms = 50 order by id')
+  expect(ended.rows.map((pass) => pass.id)).toEqual(['d2 invitation', 'd2 link', 'd2 node_invitation'])
+  const paydays = await client.query('select from_ms::int, until_ms::int, cause from payday where deployment_id = $1', [id])
+  expect(paydays.rows).toEqual([{ from_ms: 20, until_ms: 50, cause: 'transfer' }])
+})
+
+test('the activity has the controllers, the checked problems, the oldest failing effect and the items that are work', async () => {
+  const { id, runs } = await addDeployment(client, { count: 3 })
+  await insert('owner', { key: id, balance_pha: 0, created_ms: 0 })
+  await client.query(`insert into owner_act values ($1, 0, 'deploy', '{}', '', '', 0)`, [id])
+  await client.query('update deployment set owner_key = id, nonce = 0 where id = $1', [id])
+  const setTerms = (terms: object) =>
+    client.query('update deployment_version set signed_act = $2 where deployment_id = $1', [id, { act: { terms } }])
+  await setTerms({})
+  expect(await store.deploymentActivity([id])).toMatchObject([
+    { controlledChains: [], needsEnclaves: false, checked: [], retryingSinceMs: null, openItems: null, repeatFromMs: null },
+  ])
+  const chains = { 'eip155:1': { controller: zeroAddress }, 'eip155:2': { controller: `0x${'01'.repeat(20)}` }, 'eip155:3': {} }
+  await setTerms({ chains, enclave: {} })
+  const problem = { cause: 'engine_down', subject: '', message: 'It is down.' }
+  await store.saveCheckedProblems([[id, [{ ...problem, cause: 'of_a_later_release' }, problem]]])
+  for (const [at, fields] of [{ key: SETTINGS_LOST, opened_ms: 1 }, { key: MESSAGES_LOST }, { opened_ms: 9 }].entries()) {
+    await addItem(runs[at], fields)
+    await insert('effect', { run_id: runs[at].id, step: 'send', status: 'pending', created_ms: 0, failing_since_ms: 30 - at })
+  }
+  await setRun(runs[1], 'due_ms = 5000')
+  expect(await store.deploymentActivity([id])).toMatchObject([
+    {
+      ...{ controlledChains: ['eip155:2'], needsEnclaves: true, checked: [problem], retryingSinceMs: 28 },
+      ...{ openItems: { count: 2, oldestMs: 7 }, repeatFromMs: 5_000 },
+    },
+  ])
 })
