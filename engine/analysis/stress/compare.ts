@@ -5,10 +5,15 @@ import type { Run } from './runner'
 /** The writes and effects of a run, without messages and answers that report a failure. */
 export const resultsOf = ({ outputs }: Run): [string, Output][] => [...outputs].filter(([, { reportsFailure }]) => !reportsFailure)
 
-/** Whether `run` also writes or sends this. A list that pays only some of that run’s rows pays nothing wrong. */
-export function isOutputOf(run: Run, [node, { key, payments }]: [string, Output]): boolean {
+/**
+ * Whether `run` also writes or sends this. A list may pay only some of that run’s rows if it holds as many more as it leaves unpaid. They
+ * are counted, because a row with a corrupted id cannot be matched.
+ */
+export function isOutputOf(run: Run, [node, { key, payments, held = 0 }]: [string, Output]): boolean {
   const other = run.outputs.get(node)
-  return other?.key === key || (payments !== undefined && [...payments].every((payment) => other?.payments?.has(payment)))
+  if (other?.key === key) return true
+  if (!payments || !other?.payments) return false
+  return other.payments.size - payments.size <= held - (other.held ?? 0) && [...payments].every((payment) => other.payments?.has(payment))
 }
 
 /** Whether everything that `run` writes or sends is also written or sent by `other`. */

@@ -9,6 +9,8 @@ export interface Output {
   key: string
   /** For a list whose rows are paid independently: the id and calls of each row that is not held. */
   payments?: ReadonlySet<string>
+  /** For such a list: the number of rows that are held. */
+  held?: number
   /** The values at the brick’s inputs, formatted for display. */
   value: string
   /** True for an error answer, and for an effect on the branch that handles a failure, such as a message that a source is down. */
@@ -37,16 +39,15 @@ export function outputsOf({ content }: Bundle, catalogue: Catalogue, tail: TailR
     const value = describeValues(Object.fromEntries(shown))
     const reportsFailure = isAnswer ? tail.reportsFailure === true : isEffect && afterFailure.has(step.id)
     // A list’s first report has only its first rows.
-    const payments = tail.lists
-      ?.get(step.id)
-      ?.rows.flatMap(({ key, calls, refusal }) =>
-        refusal ? [] : [key, ...calls.flatMap(({ to, value, data }) => [to, value, data])].join(),
-      )
+    const rows = tail.lists?.get(step.id)?.rows
+    const payments = rows?.flatMap(({ key, calls, refusal }) =>
+      refusal ? [] : [key, ...calls.flatMap(({ to, value, data }) => [to, value, data])].join(),
+    )
     outputs.set(step.id, {
       key: payments?.toSorted().join() ?? payload ?? value,
       value,
       reportsFailure,
-      ...(payments && { payments: new Set(payments) }),
+      ...(rows && { payments: new Set(payments), held: rows.filter(({ refusal }) => refusal).length }),
     })
   }
   return outputs
