@@ -16,6 +16,8 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
   const labels = isAnswer.includes(false) ? { first: texts.firstWrite, next: texts.nextWrite } : answerTexts.cost
   const [only] = costs
   const items = costs.find(({ itemsPerWrite }) => itemsPerWrite)?.itemsPerWrite
+  const longerList = items && <p className="mt-2 text-2xs text-ink-3">{texts.longerList(items)}</p>
+  const isFolded = costs.length === 1 && only?.local && only.weiPerWrite !== null
   const { costHint } = operators.some(({ isNamed }) => isNamed) ? operatorTexts : texts
   return (
     <SheetSection
@@ -24,9 +26,10 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
     >
       <MonthlyCost costs={costs} />
       {only && costs.length === 1 ? (
-        only.local && only.weiPerWrite !== null ? (
+        isFolded ? (
           <Folded summary={texts.perWrite}>
             <KeyValue dense facts={factsOf(only, labels)} />
+            {longerList}
           </Folded>
         ) : (
           <KeyValue dense facts={factsOf(only, labels)} />
@@ -39,7 +42,7 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
       {costs.some(({ group }) => group && group.feeds > 1) && (
         <p className="mt-2 text-2xs text-ink-3">{costs.length === 1 ? feedTexts.group.cost.most : feedTexts.group.cost.share}</p>
       )}
-      {items && <p className="mt-2 text-2xs text-ink-3">{texts.longerList(items)}</p>}
+      {!isFolded && longerList}
       {/* A consumer chooses its callback’s gas, so the estimate gives no maximum for answers. */}
       {isAnswer.includes(true) ? <p className="mt-2 text-2xs text-ink-3">{answerTexts.cost.callback}</p> : <MaxDailyCost costs={costs} />}
       {costs.map(
