@@ -1,5 +1,5 @@
-import { type Brick, compilePath, type ExecuteContext, type VersionDifference } from '../kit'
-import { releasedTwice } from '../kit/releases/reader-rules'
+import { type Brick, compilePath, type ExecuteContext, type Json, type PortValues, type VersionDifference } from '../kit'
+import { PREVIEW, type Reading, releasedTwice } from '../kit/releases/reader-rules'
 import { type CheckedSelectConfig, type JsonSelectConfig, jsonSelectConfig, TYPE_SETTINGS } from './config'
 import { checkItems, readsItems } from './items'
 import { select } from './select'
@@ -34,19 +34,26 @@ const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
       return [risk, order, doubtRisk(config, settings, workflow)].filter(Boolean).join(' ') || undefined
     },
   },
-  ...releasedTwice('json-select', ({ config, inputs }: ExecuteContext<JsonSelectConfig, never>, reading) => {
-    const path = compilePath(config.path)
-    const json = asJson(inputs.json)
-    const values = version === 1 ? path.select(json) : path.selectInOrder(json)
-    const matches = readsItems(config) ? path.selectWithGaps(json).flatMap((entry) => ('gap' in entry ? [] : [entry])) : []
-    const totals = checkItems(json, matches, config, reading)
-    return selectFromMatches(
-      totals.size === 0 ? values : matches.filter((match) => !totals.has(match)).map(({ value }) => value),
-      config,
-      reading,
-    )
-  }),
+  data: {
+    ...newest.data,
+    previewSelection: (config: JsonSelectConfig, json) => selectUnchecked(asJson(json), config, PREVIEW, version).value,
+  },
+  ...releasedTwice('json-select', ({ config, inputs }: ExecuteContext<JsonSelectConfig, never>, reading) =>
+    selectUnchecked(asJson(inputs.json), config, reading, version),
+  ),
 })
+
+function selectUnchecked(json: Json, config: JsonSelectConfig, reading: Reading, version: 1 | 2): PortValues {
+  const path = compilePath(config.path)
+  const values = version === 1 ? path.select(json) : path.selectInOrder(json)
+  const matches = readsItems(config) ? path.selectWithGaps(json).flatMap((entry) => ('gap' in entry ? [] : [entry])) : []
+  const totals = checkItems(json, matches, config, reading)
+  return selectFromMatches(
+    totals.size === 0 ? values : matches.filter((match) => !totals.has(match)).map(({ value }) => value),
+    config,
+    reading,
+  )
+}
 
 /** Version 4 requires a path, so an upgrade writes out the earlier default. */
 const upgrade = (settings: Readonly<Record<string, unknown>>) => ({ path: '$.price', ...settings })

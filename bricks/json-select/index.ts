@@ -2,7 +2,7 @@ import { compilePath, defineBrick, formatType, type InputTypes, keysOfPath, type
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
 import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
 import { pathName } from '../kit/json/path-name'
-import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
+import { PREVIEW, readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
 import { earlierVersions } from './earlier'
@@ -64,6 +64,7 @@ const jsonSelect = defineBrick({
       const absent = query.absentFields().map(({ keys, ...field }) => (keys && take === 'all' ? { ...field, keys } : field))
       return { text: path, fields: query.filteredFields(), absent }
     },
+    previewSelection: (config, json) => select(asJson(json), config, PREVIEW).value,
     outputName: ({ path }) => pathName(path),
   },
   summaryPhrase: ({ path }) => `select ${pathName(path) || 'the whole response'}`,

@@ -50,6 +50,8 @@ export interface DataTraits<Config> {
   previewRows?(config: Config, rows: Value[], filterFields?: readonly FilterField[]): AccountRow[]
   /** For bricks that parse a file: its rows, as the brick that pays them would get them. @throws {Fault} */
   readPayRows?(config: Config, text: string, facts: PaymentFacts, explain: (note: string) => void): Value | undefined
+  /** For bricks that select from JSON: what a run selects, for the preview of a pay list. @throws {Fault} */
+  previewSelection?(config: Config, json: Value): Value | undefined
   /** The text format that the brick parses. */
   parsedFormat?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

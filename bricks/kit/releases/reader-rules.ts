@@ -56,6 +56,9 @@ export const readingWith =
 /** The rules of the reader versions that came after 50df2656. */
 export const STRICT_RULES: ReaderRules = { doubts: 'refuse', refusesPickedTotals: true }
 
+/** Those rules for a preview, which shows no explanations. */
+export const PREVIEW: Reading = { ...STRICT_RULES, itemUses: [], explain() {} }
+
 /** Adds the version of a brick that fetches JSON which ignores empty error fields. No setting shows the difference, so nothing warns. */
 export function ignoreEmptyErrors<Released extends Brick, Config, Needs extends Need>(
   released: Released,

@@ -1,16 +1,14 @@
 import { type Brick, Fault, type Json } from '../../../../bricks/kit'
 import { formatPath } from '../../../../bricks/kit/confirmed/path'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
-import { compilePath } from '../../../../bricks/kit/json/json-path'
 import { parseResponse, startsLikeJson } from '../../../../bricks/kit/json-text/parse-response'
 import { documentText } from '../../../../bricks/kit/text-fields'
 import { sniffFormat } from '../../../../bricks/kit/text-format'
-import { type Catalogue, newestBrick } from '../../compile/catalogue'
+import { type Catalogue, findBrick, newestBrick } from '../../compile/catalogue'
 import type { PlanSteps } from '../../compile/pay-list/filter-fields'
 import { paymentFactsOf } from '../../compile/pay-list/payment-facts'
 import type { GraphNode } from '../../graph/graph'
 import { READERS } from '../draw-sources'
-import { attempt } from '../fields'
 import type { ListChoices, ListQuestion } from './choices'
 import type { ListInGraph } from './find-list'
 
@@ -59,17 +57,25 @@ export function openList(response: string, found: ListInGraph, catalogue: Catalo
     return {
       ...{ format, settings, steps },
       read: (paidFields, explain) => asList(brick.data?.readPayRows?.(config, text, { ...facts, paidFields }, explain)),
-      select: (rows) => asList(later.reduceRight<Json | undefined>((json, { node }) => selected(json ?? null, node.config), rows)),
+      select: (rows) =>
+        asList(
+          later.reduceRight<Json | undefined>(
+            (json, { node }) => selected(json ?? null, findBrick(catalogue, node.brick, node.version), node.config),
+            rows,
+          ),
+        ),
     }
   }
   const json = parseResponse(text)
   const opened = (settings: GraphNode['config']): OpenList => {
-    const rows = asList(selected(json, settings))
-    const steps = stepsWith(found, newestBrick(catalogue, READERS.json.brick), settings)
+    const brick = newestBrick(catalogue, READERS.json.brick)
+    const rows = asList(reader ? selected(json, brick, settings) : json)
+    const steps = stepsWith(found, brick, settings)
     return { format: 'json', settings, steps, read: () => rows, select: (all) => all }
   }
   if (!reader) return opened({})
-  const current = choices.list === undefined && own.path !== undefined ? attempt(() => opened({ ...own, as: own.as ?? 'json' })) : undefined
+  const current =
+    choices.list === undefined && own.path !== undefined ? ifItFits(() => opened({ ...own, as: own.as ?? 'json' })) : undefined
   if (current) return current
   // A proposed path has no filter, and would pay the rows that this one leaves out.
   if (choices.list === undefined && hasFilter(own)) return opened({ ...own, as: own.as ?? 'json', take: 'all' })
@@ -82,9 +88,20 @@ export function openList(response: string, found: ListInGraph, catalogue: Catalo
 export const hasFilter = ({ path, where }: GraphNode['config']): boolean =>
   (typeof path === 'string' && /\[\s*\?/.test(path)) || Object.keys(where ?? {}).length > 0
 
-function selected(json: Json, { path = '$', take }: GraphNode['config']): Json | undefined {
-  const matches = compilePath(String(path)).selectInOrder(json)
-  return take === 'all' ? matches : matches.at(take === 'last' ? -1 : 0)
+function selected(json: Json, brick: Brick | undefined, settings: GraphNode['config']): Json | undefined {
+  const config = brick?.config.safeParse(settings).data
+  if (config) return brick.data?.previewSelection?.(config, json)
+  throw new Fault('bad_config', 'A setting of the JSON select brick is not valid.', { remedy: 'Correct it, and confirm the list then.' })
+}
+
+/** Returns undefined if a path leads to no list. A list with incomplete items is still the list, so that fault is passed on. */
+function ifItFits(open: () => OpenList): OpenList | undefined {
+  try {
+    return open()
+  } catch (error) {
+    if (error instanceof Fault && error.code !== 'item_missing') return undefined
+    throw error
+  }
 }
 
 /** The reader’s step may be missing, because its settings were incomplete. */
