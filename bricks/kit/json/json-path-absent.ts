@@ -1,7 +1,8 @@
-import { type JSONPathQuery, jsonpath } from 'json-p3'
+import { type JSONPathQuery, type JSONValue, jsonpath } from 'json-p3'
+import type { Json } from './json'
+import { decide, filtersIn, keysOf, nameOf, queriesIn, readsField, readsRoot, resultFor, testsIn } from './json-path-conditions'
 
-const { FilterQuery, FunctionExtension, InfixExpression, LogicalExpression, PrefixExpression, RelativeQuery } = jsonpath.expressions
-const { FilterSelector, IndexSelector, NameSelector } = jsonpath.selectors
+const { InfixExpression, RelativeQuery } = jsonpath.expressions
 
 type Filter = jsonpath.selectors.FilterSelector
 type Expression = jsonpath.expressions.FilterExpression
@@ -9,88 +10,85 @@ type Query = jsonpath.expressions.FilterQuery
 
 /** A field whose absence lets an item pass a filter, as with `@.status != "cancelled"`. */
 export interface AbsentField {
-  /** Its name, such as `status` or `invoice.status`. */
+  /** Its name, such as `status` or `invoice.status`, or `flags[*].type` if a nested filter reads it. */
   name: string
-  /** Its place in each selected item. It is absent if the filter tests something else, such as the items’ parent. */
+  /** Its place in each selected item. It is absent if the filter tests something else, such as the items’ parent or their parts. */
   keys?: readonly (string | number)[]
   /** Whether the filter asks for items without it, as `!@.cancelled` does. */
   isWanted: boolean
   /** The same filter, but rejecting the items without the field. It is absent if that would reject items that are wanted. */
   stricter?: string
+  /** Whether a selected item passes whatever values the fields with these names have. @throws {Fault} `path_too_costly`. */
+  passesAnyway(item: Json, names: readonly string[]): boolean
 }
 
-/** Returns the fields whose absence lets an item pass a filter of the query, which has the text `path`. */
-export function absentFieldsOf({ segments }: JSONPathQuery, path: string): AbsentField[] {
-  return segments.flatMap((segment) =>
-    segment.selectors.flatMap((filter) => (filter instanceof FilterSelector ? fieldsOf(filter, segment === segments.at(-1), path) : [])),
-  )
-}
+type Found = Omit<AbsentField, 'passesAnyway'>
 
-function fieldsOf(filter: Filter, isLast: boolean, path: string): AbsentField[] {
-  const top = filter.expression.expression
-  const suspects = testsIn(top, true).flatMap(({ test, wanted }) =>
-    resultWithout(test, filter) === !wanted ? [] : queriesIn(test).map((query) => ({ query, name: nameOf(query), isBare: query === test })),
-  )
-  return suspects.flatMap(({ query, name }, at) => {
-    if (name === '' || suspects.findIndex((other) => other.name === name) < at || passesWithout(top, name, filter) === false) return []
-    const keys = keysOf(query)
-    const isWanted = suspects.some((other) => other.name === name && other.isBare && other.query.path.singularQuery())
-    // `&&` binds tighter than `||`, and an alternative may be meant for the items without the field.
-    const canRequire = !isWanted && query.path.singularQuery() && !(top instanceof InfixExpression && top.operator === '||')
-    const start = filter.token.index + 1
-    return {
-      ...{ name, isWanted },
-      ...(isLast && keys.length > 0 && { keys }),
-      ...(canRequire && { stricter: `${path.slice(0, start)}${query.toString()} && ${path.slice(start).trimStart()}` }),
-    }
+/**
+ * Returns the fields whose absence lets an item pass a filter of the query, which has the text `path`. `withShadow` provides an item in
+ * the form that the query runs on.
+ */
+export function absentFieldsOf(
+  { segments }: JSONPathQuery,
+  path: string,
+  withShadow: (item: Json, evaluate: (shadow: JSONValue) => boolean) => boolean,
+): AbsentField[] {
+  return segments.flatMap((segment) => {
+    const filters = filtersIn(segment)
+    const passesAnyway: AbsentField['passesAnyway'] = (item, names) =>
+      withShadow(item, (shadow) => filters.some((filter) => passesWhatever(shadow, names, filter)))
+    return filters
+      .flatMap((filter) => fieldsOf(filter, true, path))
+      .map(({ keys, ...field }) => ({ ...field, ...(keys && segment === segments.at(-1) && { keys }), passesAnyway }))
   })
 }
 
-/** Returns the comparisons, existence tests and function calls of a condition, each with the result that helps an item to pass. */
-function testsIn(expression: Expression, wanted: boolean): { test: Expression; wanted: boolean }[] {
-  if (expression instanceof PrefixExpression) return testsIn(expression.right, !wanted)
-  const isLogical = expression instanceof InfixExpression && expression.logical
-  return isLogical ? [expression.left, expression.right].flatMap((side) => testsIn(side, wanted)) : [{ test: expression, wanted }]
+/** The rest of the document is no longer there when a selected item is checked, so it is unknown too. */
+const passesWhatever = (item: JSONValue, names: readonly string[], filter: Filter): boolean =>
+  decide(filter.expression.expression, (test) =>
+    readsRoot(test) || names.some((name) => readsField(test, name)) ? undefined : resultFor(item, test, filter),
+  ) === true
+
+/** Returns the fields whose absence helps a filter to give the result `goal`. That is false for the inner filter of `!@.flags[?…]`. */
+function fieldsOf(filter: Filter, goal: boolean, path: string): Found[] {
+  const top = filter.expression.expression
+  const tests = testsIn(top, goal).map((each) => ({ ...each, ifAbsent: resultWithout(each.test, filter) }))
+  const suspects = tests.flatMap(({ test, wanted, ifAbsent }) =>
+    ifAbsent === !wanted ? [] : queriesIn(test).map((query) => ({ query, name: nameOf(query), isBare: query === test })),
+  )
+  const own = suspects.flatMap(({ query, name }) => {
+    if (name === '' || decide(top, (test) => (readsField(test, name) ? resultWithout(test, filter) : undefined)) === !goal) return []
+    const keys = keysOf(query)
+    const isWanted = suspects.some((other) => other.name === name && other.isBare && other.query.path.singularQuery())
+    // `&&` binds tighter than `||`, and an alternative may be meant for the items without the field.
+    const canRequire = goal && !isWanted && query.path.singularQuery() && !(top instanceof InfixExpression && top.operator === '||')
+    const start = filter.token.index + 1
+    return {
+      ...{ name, isWanted },
+      ...(keys.length > 0 && { keys }),
+      ...(canRequire && { stricter: `${path.slice(0, start)}${query.toString()} && ${path.slice(start).trimStart()}` }),
+    }
+  })
+  const nested = tests.flatMap(({ test, wanted, ifAbsent }) => {
+    // If a test is satisfied by a query that finds nothing, an inner filter helps by rejecting. Otherwise it helps by passing.
+    const goals = ifAbsent === undefined ? [true, false] : [ifAbsent !== wanted]
+    return queriesIn(test).flatMap((query) => goals.flatMap((inner) => nestedFieldsOf(query, inner, path)))
+  })
+  return [...own, ...nested].filter(({ name }, at, all) => all.findIndex((other) => other.name === name) === at)
 }
 
-function queriesIn(test: Expression): Query[] {
-  if (test instanceof InfixExpression) return [test.left, test.right].flatMap(queriesIn)
-  if (test instanceof FunctionExtension) return test.args.flatMap(queriesIn)
-  return test instanceof FilterQuery ? [test] : []
+function nestedFieldsOf(query: Query, goal: boolean, path: string): Found[] {
+  return query.path.segments.flatMap((segment, at, segments) => {
+    const list = keysOf(query).join('.') || `${query instanceof RelativeQuery ? '@' : '$'}${segments.slice(0, at).join('')}`
+    return filtersIn(segment)
+      .flatMap((filter) => fieldsOf(filter, goal, path))
+      .map(({ keys: _, name, ...field }) => ({ ...field, name: name.startsWith('$') ? name : `${list}[*].${name}` }))
+  })
 }
 
 /** Returns the result of a test if one of its fields is absent, or undefined if that depends on its other field. */
-function resultWithout(test: Expression, { environment }: Filter): boolean | undefined {
-  const withoutAny = new LogicalExpression(test.token, test).evaluate({ environment, currentValue: {}, rootValue: {} })
+function resultWithout(test: Expression, filter: Filter): boolean | undefined {
+  const withoutAny = resultFor({}, test, filter)
   const withoutOne = test instanceof InfixExpression && test.operator === '!='
   return queriesIn(test).length === 1 || withoutAny === withoutOne ? withoutAny : undefined
 }
-
-/** Evaluates a condition for an item without this field, in three-valued logic: undefined means that other fields decide. */
-function passesWithout(expression: Expression, name: string, filter: Filter): boolean | undefined {
-  if (expression instanceof PrefixExpression) {
-    const inner = passesWithout(expression.right, name, filter)
-    return inner === undefined ? undefined : !inner
-  }
-  if (expression instanceof InfixExpression && expression.logical) {
-    const sides = [expression.left, expression.right].map((side) => passesWithout(side, name, filter))
-    const decisive = expression.operator === '||'
-    return sides.includes(decisive) ? decisive : sides.includes(undefined) ? undefined : !decisive
-  }
-  return queriesIn(expression).some((query) => `${nameOf(query)}.`.startsWith(`${name}.`)) ? resultWithout(expression, filter) : undefined
-}
-
-/** Returns the names and indices with which a query on an item starts. For `@.flags[*]`, that is `flags`. */
-function keysOf(query: Query): (string | number)[] {
-  const keys: (string | number)[] = []
-  for (const segment of query instanceof RelativeQuery ? query.path.segments : []) {
-    const [only, other] = segment.selectors
-    const key = only instanceof NameSelector ? only.name : only instanceof IndexSelector ? only.index : undefined
-    if (key === undefined || other || segment.toString().startsWith('..')) break
-    keys.push(key)
-  }
-  return keys
-}
-
-/** The item itself has no name, and is never absent. */
-const nameOf = (query: Query): string => (query.path.segments.length === 0 ? '' : keysOf(query).join('.') || query.toString())

@@ -76,7 +76,7 @@ function bind(path: string): CompiledPath {
         'gap' in entry ? entry : { value: valueAt(value, entry.location), location: entry.location },
       ),
     filteredFields: () => filteredFieldsOf(query),
-    absentFields: () => absentFieldsOf(query, path),
+    absentFields: () => absentFieldsOf(query, path, (item, evaluate) => run(item, Object.keys, evaluate)),
   }
 }
 

@@ -4,7 +4,8 @@ import { traceFilterFields } from './trace-filters'
 
 it.each([
   ['invoice', ' invoice ', true],
-  ['invoice.status', 'invoice', true],
+  ['invoice.status', 'invoice', false],
+  ['$written.amount', 'invoice', true],
   ['invoice', 'invoice.status', false],
   ['invoiceStatus', 'invoice', false],
 ])('%s is optional if the owner has listed “%s”: %s', (name, listed, expected) => expect(isOptionalField(name, [listed])).toBe(expected))
@@ -13,7 +14,7 @@ it.each([
   [{ a: { b: false } }, ['a', 'b'], { a: {} }],
   [['x', null], [1], ['x']],
 ])('finds in %j the field %j that %j lacks', (row, keys, lacking) => {
-  const fields = [{ name: 'field', keys, text: '' }]
+  const fields = [{ name: 'field', keys, text: '', passesAnyway: () => false }]
   expect(() => checkFilterFields(row, fields, [])).not.toThrow()
   expect(() => checkFilterFields(lacking, fields, [])).toThrow('It has no “field”')
 })

@@ -11,13 +11,20 @@ export interface FilterField extends AbsentField {
   text: string
 }
 
-/** Whether good rows may lack a field: the owner has said so of it or of its parent, or it is a reader’s note. */
+/** Whether any good row may lack a field: the owner has said so, or it is in a reader’s note. */
 export const isOptionalField = (name: string, optional: readonly string[]): boolean =>
-  [...optional, ...Object.values(ROW_NOTES)].some((each) => `${name}.`.startsWith(`${each.trim()}.`))
+  optional.some((each) => each.trim() === name) || Object.values(ROW_NOTES).some((note) => `${name}.`.startsWith(`${note}.`))
 
 const childOf = (value: Json | undefined, key: string | number): Json | undefined => {
   if (typeof key === 'number') return Array.isArray(value) ? value.at(key) : undefined
   return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined
+}
+
+/** An optional parent excuses only a row without that parent, because one that has it may have the field under another name. */
+function lacks(row: Json, { name, keys = [] }: FilterField, optional: readonly string[]): boolean {
+  if (keys.reduce(childOf, row) !== undefined || isOptionalField(name, optional)) return false
+  const parents = keys.slice(1).map((_, at) => keys.slice(0, at + 1))
+  return !parents.some((parent) => isOptionalField(parent.join('.'), optional) && (parent.reduce(childOf, row) ?? null) === null)
 }
 
 /**
@@ -25,7 +32,11 @@ const childOf = (value: Json | undefined, key: string | number): Json | undefine
  * @throws {Fault} `filter_field_missing`.
  */
 export function checkFilterFields(row: Json, fields: readonly FilterField[], optional: readonly string[]): void {
-  const missing = fields.find(({ name, keys = [] }) => keys.reduce(childOf, row) === undefined && !isOptionalField(name, optional))
+  const absent = fields.filter((field) => lacks(row, field, optional))
+  const namesBeside = ({ node }: FilterField) => absent.filter((other) => other.node === node).map(({ name }) => name)
+  const doubtful = absent.filter((field) => !field.passesAnyway(row, namesBeside(field)))
+  // The message names a field that could change the result alone, if there is one.
+  const missing = doubtful.find((field) => !field.passesAnyway(row, [field.name])) ?? doubtful[0]
   if (!missing) return
   const name = truncate(missing.name, 60)
   throw new Fault('filter_field_missing', `It has no “${name}”, so the filter ${truncate(missing.text, 120)} could not leave it out.`, {

@@ -41,6 +41,13 @@ it.each([
   ['!(!@.status || @.status == "cancelled")', []],
   ['@.status != "cancelled" && @.status.code == 1', []],
   ['@ != null', []],
+  ['!@.flags[?@.type == "cancelled"]', ['flags', 'flags[*].type']],
+  ['count(@.flags[?@.type == "cancelled"]) == 0', ['flags', 'flags[*].type']],
+  ['@.approvals[?@.status != "rejected"]', ['approvals[*].status']],
+  ['@.steps[?!@.votes[?@.is == "no"]]', ['steps[*].votes', 'steps[*].votes[*].is']],
+  ['@.approvals[?@.status == "given"]', []],
+  ['!@.approvals[?@.status != "given"]', ['approvals']],
+  ['!@.flags[?!@.type || @.type == "cancelled"]', ['flags']],
 ])('%s passes items without %j', (condition, names) =>
   expect(
     compilePath(`$[?${condition}]`)
@@ -73,3 +80,13 @@ it('asks about a flag that all good rows lack, before a run holds them', () => {
   expect(warningsOf(path)).toMatchObject([{ choices: [{ node: 'pay', path: 'optionalFields', value: ['cancelled'] }] }])
   expect(warningsOf(path, { pay: { optionalFields: ['cancelled'] } })).toEqual([])
 })
+
+it('warns of a nested filter’s field, which a run does not check, even if its list is optional', () => {
+  const warnings = warningsOf('$[?!@.flags[?@.type == "cancelled"]]', { pay: { optionalFields: ['flags'] } })
+  expect(warnings).toMatchObject([{ message: expect.stringContaining('without “flags[*].type”') }])
+  const [fix] = warningsOf('$[?@.approvals[?@.status != "rejected"]]').flatMap(fixesOf)
+  expect(fix).toMatchObject({ value: '$[?@.approvals[?@.status && @.status != "rejected"]]' })
+})
+
+it('still warns of an unchecked field whose parent is optional', () =>
+  expect(warningsOf('$[?@.invoice.status != "void"]', { isScripted: true, pay: { optionalFields: ['invoice'] } })).toHaveLength(1))

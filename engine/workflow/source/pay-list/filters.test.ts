@@ -58,6 +58,23 @@ describe('a run', () => {
     expect(await run(filtered(path, { optionalFields: ['cancelled'] }, 5), csvOf(['5']))).toEqual({ paid: 1 })
   })
 
+  it('pays a row without an optional parent, but holds one whose parent lacks the field', async () => {
+    const graph = filtered('$[?@.invoice.status != "void"]', { optionalFields: ['invoice'] })
+    const body = jsonOf({}, { invoice: null }, { invoice: { state: 'void' } })
+    expect(await run(graph, body)).toEqual({ paid: 2, reason: held('inv-3', 'invoice.status') })
+  })
+
+  it.each([
+    ['@.kind == "bonus" || @.status != "cancelled"', { kind: 'bonus' }, { kind: 'bill' }],
+    ['!(@.amount > 1 && @.status == "cancelled")', { amount: 0.5 }, {}],
+    ['@.status != "cancelled" || @.kind != "bill"', { kind: 'bonus' }, {}],
+    ['(@.amount == 5 || @.kind != "bill") && @.status != "cancelled"', { status: 'due' }, {}],
+    ['@.kind == "bonus", ?@.status != "cancelled"', { kind: 'bonus' }, {}],
+    ['!$[?@.kind == "bonus"] || @.status != "cancelled"', { kind: 'bonus', status: 'due' }, {}],
+  ])('holds a row only if the absent field could change %s', async (condition, decided, doubtful) =>
+    expect(await run(filtered(`$[?${condition}]`), jsonOf(decided, doubtful))).toEqual({ paid: 1, reason: held('inv-2') }),
+  )
+
   it('takes an empty list as it is', async () =>
     expect(await run(filtered(NOT_CANCELLED), '[]')).toEqual({ paid: 0, reason: 'The list has nothing to pay.' }))
 })
@@ -77,6 +94,22 @@ describe('a confirmation', () => {
 
   it('refuses a file without the filter’s column, as a run does', () =>
     expect(propose(filtered(NOT_CANCELLED, {}, 5), csvOf(['5'])).fault?.code).toBe('column_missing'))
+
+  it('fails on a row that the filter cannot judge, unless the filter skips such rows', () => {
+    const [graph, text] = [filtered('$[?@.amount > 0]', {}, 5), csvOf(['5', ''])]
+    expect(propose(graph, text).fault?.code).toBe('item_missing')
+    const withFilter = (change: (node: Graph['nodes'][number]) => object) =>
+      propose({ ...graph, nodes: graph.nodes.map((node) => (node.id === 'filter' ? { ...node, ...change(node) } : node)) }, text)
+    expect(withFilter(({ config }) => ({ config: { ...config, ifMissing: 'skip' } })).rows).toMatchObject([{ id: 'inv-1' }])
+    expect(withFilter(() => ({ version: 2 })).rows).toMatchObject([{ id: 'inv-1' }])
+  })
+
+  it.each([
+    ['$[?@.amount > 0]', jsonOf({}, { amount: null })],
+    ['$[*].payout', `[{"payout":${jsonOf({}).slice(1, -1)}},{}]`],
+  ])('fails on JSON in which %s misses a value, as a run does', (path, text) =>
+    expect(propose(filtered(path), text).fault?.code).toBe('item_missing'),
+  )
 
   it('renames a header only if a run does', () => {
     const call = {
