@@ -137,3 +137,28 @@ describe('version 1', () => {
     })
   })
 })
+
+it.each([
+  ['a pool: its history and two balances', pool(1), 3],
+  ['a Curve pool: six for its state, and two pairs of trades', curve(), 10],
+  ['a rate', rate(1), 1],
+  ['a vault: its shares too', rate(1, { hasShares: true }), 2],
+  ['a feed behind a proxy', feed(1), 10],
+  ['a feed on a rollup: its sequencer too', feed(1, { sequencer: addressOf(9) }), 11],
+])('estimates the calls of %s', (_, entry, calls) => {
+  expect(brick.source.endpoints(configOf([entry]))).toMatchObject([{ calls }])
+})
+
+/** A call has two attempts of 3 seconds with a pause between them. Each chain first needs two headers. */
+const [ROUND_MS, CALL_BYTES, BLOCK_BYTES] = [6_250, 2 * 16_384, 2 * 2 * 32_768]
+
+it.each([
+  ['an exchange', [market('kraken')], { requests: 1, bytes: 65_536, timeMs: 2_500 }],
+  ['a rate', [rate(1)], { bytes: BLOCK_BYTES + 2 * CALL_BYTES, timeMs: 3 * ROUND_MS }],
+  ['a pool', [pool(1)], { bytes: BLOCK_BYTES + 5 * CALL_BYTES, timeMs: 5 * ROUND_MS }],
+  ['a Curve pool', [curve()], { bytes: BLOCK_BYTES + 12 * CALL_BYTES, timeMs: 5 * ROUND_MS }],
+  ['a feed behind two proxies', [feed(1)], { timeMs: 7 * ROUND_MS }],
+  ['two chains in parallel', [rate(1), pool(2, { chain: 'eip155:10' })], { bytes: 2 * BLOCK_BYTES + 7 * CALL_BYTES, timeMs: 5 * ROUND_MS }],
+])('leaves room for the slowest and largest answers of %s', (_, sources, limits) => {
+  expect(brick.limits(configOf(sources))).toMatchObject(limits)
+})

@@ -15,10 +15,15 @@ const entry = {
 }
 
 /** Reads a pool whose depth at a price of 1 is a function of the age in seconds, and describes its weakness. */
-async function read({ depth = () => DEEP, price = 1, balances = [1e9, 1e9], historyMs = 86_400_000 }) {
+async function read({ depth = () => DEEP, price = 1, priceAt = () => price, balances = [1e9, 1e9], historyMs = 86_400_000 }) {
   const liquidity = (timeMs) => depth((NOW_MS - timeMs) / 1000) * 1e20
   const contracts = {
-    [POOL]: fakePool({ tokens: [BASE, QUOTE], price: () => price, liquidity, historyMs: () => historyMs }),
+    [POOL]: fakePool({
+      tokens: [BASE, QUOTE],
+      price: (timeMs) => priceAt((NOW_MS - timeMs) / 1000),
+      liquidity,
+      historyMs: () => historyMs,
+    }),
     [BASE]: fakeToken('BASE', 18, () => balances[0]),
     [QUOTE]: fakeToken('QUOTE', 18, () => balances[1]),
   }
@@ -69,4 +74,33 @@ test.each([
     expect.closeTo(latest, 3),
     expect.closeTo(highestRecent, 3),
   ])
+})
+
+/** The price changes by `step` in each fifth of the last 450 seconds, and by `swap` in the newest block. A block’s middle is 6 seconds in. */
+const trend = (step, swap) => (ageS) => step ** ((456 - ageS) / 90) * (ageS === 12 ? swap : 1)
+
+test.each([
+  ['follows a steady fall to its last 30 seconds', trend(0.9, 1), 600_000, 0.9 ** (435 / 90)],
+  ['follows a steady rise', trend(1.1, 1), 600_000, 1.1 ** (435 / 90)],
+  ['follows one block only to twice the older fall', trend(0.9, 1e-6), 600_000, 0.9 ** 6.5],
+  ['follows one block only to twice the older rise', trend(1.1, 1e6), 600_000, 1.1 ** 6.5],
+  ['is taken back by one block no further than to the middle', trend(0.9, 2), 600_000, 0.9 ** 2.5],
+  ['stays at the average without a trend', trend(1, 0.5), 600_000, 0.5 ** (12 / 450)],
+  ['ignores the trend once the whole window is there', trend(0.9, 1), 86_400_000, 0.9 ** (375 / 90)],
+])('with a short history, the latest price %s', async (_, priceAt, historyMs, expected) => {
+  const price = (timeMs) => priceAt((NOW_MS - timeMs) / 1000)
+  const pool = fakePool({ tokens: [BASE, QUOTE], price, liquidity: () => 1e26, historyMs: () => historyMs })
+  const chain = fakeChain({ [POOL]: pool, [BASE]: fakeToken('BASE'), [QUOTE]: fakeToken('QUOTE') }, () => NOW_MS)
+  const { latest } = await measurePool({ config: { chain: 'eip155:1' }, chain, block: { hash: toHex(BLOCK, { size: 32 }) } }, entry)
+  expect(Number(writeDecimal(latest))).toBeCloseTo(expected, 2)
+})
+
+test.each([
+  ['shows a fresh fall only as far as its average', (ageS) => (ageS <= 120 ? 0.5 : 1), () => THIN, 'fell to 0.95'],
+  ['shows no deeper fall for one low block', (ageS) => (ageS === 600 ? 1e-30 : 0.5), () => THIN, 'fell to 0.50'],
+  ['hides no fall behind one high block', (ageS) => (ageS === 600 ? 1e30 : 0.5), () => THIN, 'fell to 0.50'],
+  ['falls from a price at which it was deep', (ageS) => (ageS > 720 ? 2 : 1.5), (ageS) => (ageS > 1080 ? DEEP : THIN), 'fell to 1.78'],
+  ['does not fall from a price at which it was thin', (ageS) => (ageS > 720 ? 2 : 1.5), () => THIN, 'pool_too_thin'],
+])('a thin pool %s', async (_, priceAt, depth, expected) => {
+  expect(await read({ priceAt, depth })).toBe(expected)
 })

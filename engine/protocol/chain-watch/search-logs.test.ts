@@ -102,3 +102,9 @@ test('a reply that is cut off at 10,000 logs is requested again for fewer blocks
   expect((await search.find([watchOf(1)], 1, 1_000)).to).toBe(500)
   expect(asked).toMatchObject([{ blocks: 1_000 }, { blocks: 500 }])
 })
+
+test('a node that is behind is not asked for smaller ranges, and leaves the limit as it is', async () => {
+  const { asked, search } = openNode(({ blocks }) => (blocks > 1 ? refusal('The node is behind.', 'node_behind') : []))
+  await expect(search.find([watchOf(1)], 1, 5_000)).rejects.toMatchObject({ code: 'node_behind' })
+  expect([asked.length, search.maxBlocks]).toEqual([1, 1_000])
+})

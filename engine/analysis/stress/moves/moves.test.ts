@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest'
-import { compile } from '../../../workflow/compile/compile'
 import { findGaps } from '../gaps'
 import { createJudge } from '../judge'
-import { findTargets } from '../plan-cases'
 import { describeTolerated } from '../prices/notes'
 import { ENTRIES, priceFeedOf, priceSources } from '../prices/prices.fixture'
 import { isOnlyRate } from '../prices/rate'
 import { sourceRolesOf } from '../prices/source-roles'
-import { createRunner } from '../runner'
-import { groupSources, recordReplies, replay } from '../sources'
-import { catalogue, graphOf, NOW_MS } from '../stress.fixture'
+import { feedOf, recorded, runnerOf } from '../recorded.fixture'
+import { catalogue, graphOf } from '../stress.fixture'
 import { beforeTrial } from '../try-sources'
 import { findDecidingProviders } from './deciding-sources'
 import { groupEvents, summarizeEvents } from './describe-events'
@@ -18,25 +15,6 @@ import { tryTrueEvents } from './true-events'
 const { vault, curve, invertedFeed } = ENTRIES
 const IN_ETH = { pair: 'TKN/ETH' }
 
-function feedOf(hosts: string, guard = ['bound']) {
-  const confirmed = { value: { path: '$.price', as: 'decimal', type: 'text' } }
-  const sources = [...hosts].map((name) => ({ name, request: { url: `https://${name}.example/p` }, confirmed }))
-  return graphOf(
-    { read: ['sources', { sources }], agree: ['median'], guard, feed: ['feed-write'] },
-    'trigger.run>read.run read.value>agree.value agree.value>guard.value guard.value>feed.value',
-  )
-}
-const answer = async () => ({ status: 200, headers: {}, body: '{"price":"80.00"}', receivedAtMs: NOW_MS })
-const runnerOf = (graph) => createRunner(graph, compile(graph, catalogue).compiled, { catalogue, nowMs: NOW_MS, given: {} })
-
-/** Prepares the moves without the corruptions of a whole stress test. */
-async function recorded(graph, send = answer) {
-  const runner = runnerOf(graph)
-  const { replies } = await recordReplies(runner, send)
-  const run = (scenario) => runner.run(replay(replies, scenario))
-  const { targets } = await findTargets(groupSources(replies, runner, catalogue), run, { limit: 999, nowMs: NOW_MS, readersOf: () => [] })
-  return [runner, replies, targets]
-}
 const crash = { factors: { crash: [0.15, 0.15] }, maxLost: 1 }
 
 test.each([

@@ -108,3 +108,20 @@ it('only a new Deviation’s heartbeat is an upper limit, and only the shortest 
   }
   expect([2 * HOUR, HOUR / 2].map(isUpperLimit)).toEqual([true, false])
 })
+
+it.each([
+  ['no source is', [undefined], null],
+  ['one source is', ['wait'], 2 * DAY + HOUR],
+  ['only the source with the shorter wait is', ['wait', undefined], 2 * DAY + HOUR],
+  ['two sources are', ['wait', 'wait'], 3 * DAY + HOUR],
+])('an hourly feed’s longest gap includes the wait for a value’s day if %s known to publish ahead', (_, announcements, closedMs) => {
+  const sources = announcements.map((announced, index) => ({
+    ...{ name: `Bank ${index}`, request: { url: `https://bank${index}.example/` }, guards: { maxAgeMs: (2 + index) * DAY } },
+    confirmed: {
+      value: { path: '$.rate', as: 'decimal' },
+      time: { paths: ['$.date'], format: 'date', example: '2026-01-30', ...(announced && { announced }) },
+    },
+  }))
+  const nodes = { trigger: at('0 * * * *'), 'coin-sources': ['sources', { sources }], 'coin-gate': ['deviation', { heartbeatMs: HOUR }] }
+  expect(closedGapsOf(bundleOf(marketsGraph(['coin'], nodes)).content, catalogue, START_MS)('coin-feed')).toBe(closedMs)
+})
