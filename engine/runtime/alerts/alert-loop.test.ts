@@ -1,8 +1,9 @@
 import { expect, test, vi } from 'vitest'
+import * as loops from '../async/poll-loop'
 import * as assess from '../health/assess-deployments'
 import { ALL_CHECKS, PAGE_CHECKS } from '../health/checks/index'
 import { idOf } from '../testing/stand-ins.fixture'
-import { createAlertScanner } from './alert-loop'
+import { createAlertScanner, startAlertLoop } from './alert-loop'
 import * as messenger from './messenger'
 import * as unapproved from './unapproved-actions'
 
@@ -48,4 +49,29 @@ test.each([
   expect(assessed.mock.lastCall[1]).toMatchObject({ checks, isEngineUp: !isStandby })
   expect(store.saveAlert.mock.calls.map(([{ subject }]) => subject)).toEqual(alerts)
   expect(store.recordIncidents.mock.lastCall?.[0].map(({ subject }) => subject)).toEqual(history)
+})
+
+test.each([
+  ['a minute after a start', undefined, 60_000],
+  ['when it was due before a crash', 1_030_000, 30_000],
+  ['20 seconds after a start if it is overdue', 990_000, 20_000],
+])('the first full scan is %s, and the next a minute later', async (_, storedMs, firstMs) => {
+  const loop = vi.spyOn(loops, 'startPollLoop').mockReturnValue({})
+  let elapsedMs = 0
+  const store = {
+    scheduleFirstScan: vi.fn(async (dueMs) => storedMs ?? dueMs),
+    clearFirstScan: vi.fn(),
+    tryLead: async () => null,
+    alerts: async () => [],
+    changedStreaks: async () => [],
+    changedOpenItems: async () => [],
+  }
+  startAlertLoop({ store, clock: { nowMs: () => 1_000_000 + elapsedMs, monotonicMs: () => 500 + elapsedMs } })
+  const counts = []
+  for (elapsedMs of [firstMs - 1, firstMs, firstMs + 59_999, firstMs + 60_000]) {
+    await loop.mock.lastCall[1]()
+    counts.push(store.clearFirstScan.mock.calls.length)
+  }
+  expect(counts).toEqual([0, 1, 1, 2])
+  expect(store.scheduleFirstScan.mock.calls).toEqual([[1_060_000, 700_000]])
 })

@@ -5,16 +5,16 @@ import * as search from '../relayer/search-deliveries'
 import * as targets from '../runs/targets'
 import * as record from './record-calls'
 import { MAX_CURSOR_AGE_MS } from './scan-cursor'
-import { scanEvm } from './scan-evm'
+import { scanEvm, scanNewestBlocks } from './scan-evm'
 
 /** Scans a chain whose head is block 200, and whose final block is 150, from a cursor at block 100. */
-function setUp({ events = [], isRestored, behind = [], nonces = { pending: 1, latest: 1 }, nowMs = 110, cursor }) {
+function setUp({ events = [], isRestored, behind = [], nonces = { pending: 1, latest: 1 }, nowMs = 110, cursor, blockTimeMs = 12_000 }) {
   const { content, terms } = workflowOf('interval call, feed')
   vi.spyOn(targets, 'anchorOf').mockReturnValue('0xa0')
   const list = vi.spyOn(search, 'listDeliveries').mockResolvedValue(events)
   const recorded = vi.spyOn(record, 'recordUnknownCalls').mockResolvedValue()
   const chain = {
-    settings: { id: CHAINS.A, blockTimeMs: 12_000 },
+    settings: { id: CHAINS.A, blockTimeMs },
     head: async () => ({ number: 200n }),
     final: async () => ({ number: 150n, timeMs: MAX_CURSOR_AGE_MS }),
     nonce: async (_, tag) => nonces[tag],
@@ -28,9 +28,9 @@ function setUp({ events = [], isRestored, behind = [], nonces = { pending: 1, la
     gaps: isRestored ? [{ fromMs: 50, toMs: 100 }] : [],
   }
   const loaded = { bundle: { content }, terms: { ...terms, validityMs: 10 } }
-  const scan = () =>
-    scanEvm(deps, chain, [{ deploymentId: '0x01', chain: CHAINS.A, block: 100n, timeMs: 0, searchedMs: 0, loaded, ...cursor }])
-  return { scan, list, recorded, movedTo: () => store.moveCallScans.mock.lastCall?.[2].number }
+  const start = { deploymentId: '0x01', chain: CHAINS.A, block: 100n, timeMs: 0, searchedMs: 0, loaded, ...cursor }
+  const [scan, scanNewest] = [() => scanEvm(deps, chain, [start]), () => scanNewestBlocks(deps, chain, start)]
+  return { scan, scanNewest, moves: store.moveCallScans, list, recorded, movedTo: () => store.moveCallScans.mock.lastCall?.[2].number }
 }
 
 const pooled = { isRestored: true, nonces: { pending: 2, latest: 1 } }
@@ -68,4 +68,16 @@ test.each([
   const { scan, recorded } = setUp({ events: [{ deployment: '0x01', ...event }] })
   await scan()
   expect(recorded.mock.lastCall[3]).toHaveLength(count)
+})
+
+test.each([
+  ['the last 8 blocks of a slow chain', 12_000, 100n, 192n],
+  ['the last 16 seconds of a fast chain', 250, 100n, 136n],
+  ['no block up to its cursor', 12_000, 195n, 196n],
+])('a search of the newest blocks repeats %s, and leaves the cursor', async (_, blockTimeMs, block, from) => {
+  const { scan, scanNewest, list, moves } = setUp({ blockTimeMs, cursor: { block } })
+  await scan()
+  await scanNewest()
+  expect(list.mock.lastCall[1]).toMatchObject({ from, to: 200n })
+  expect(moves).toHaveBeenCalledOnce()
 })

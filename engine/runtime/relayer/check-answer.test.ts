@@ -12,8 +12,8 @@ const loaded = {
 const report = { node: 'answer', receiver: '0x', payload: pad('0x01', { size: 100 }), report: { observedAt: BigInt(OBSERVED_MS) } }
 
 /** Returns what is thrown for an answer that the contract rejects as not pending. */
-function judge({ canonical = null, logs = [], ageMs = 0, search = async (_range) => logs, revert = undefined }) {
-  const chain = { settings: { name: 'Base' }, head: async () => ({ number: 99n }), block: async () => canonical, logs: search }
+function judge({ canonical = null, logs = [], ageMs = 0, search = async (_range) => logs, revert = undefined, head = 99n }) {
+  const chain = { settings: { name: 'Base' }, head: async () => ({ number: head }), block: async () => canonical, logs: search }
   const checked = Promise.reject(new DeliveryReverts({ code: 'request_closed', message: 'Closed.', revert }))
   const deps = { clock: { nowMs: () => OBSERVED_MS + ageMs } }
   return checkAnswer(deps, chain, loaded, report, { checked, isRedelivery: false }).catch((error) => error)
@@ -44,4 +44,12 @@ test('an old request, and one whose callback is on another contract, fail withou
   expect(await judge({ canonical: { ...block, timeMs: 0 } })).toMatchObject({ failure: { code: 'delivery_reverted' } })
   const revert = { reason: 'Params do not match request ID' }
   expect((await judge({ canonical: block, revert })).message).toContain('another contract')
+})
+
+test('a node that searches 400 blocks at once finds an answer thousands of blocks later', async () => {
+  async function search({ from, to }) {
+    if (to - from >= 400n) throw new Error('The range is too wide.')
+    return from <= 4_006n && 4_006n <= to ? [{ hash: '0xaa' }] : []
+  }
+  expect(await judge({ canonical: block, search, head: 9_000n })).toMatchObject({ answeredBy: '0xaa' })
 })

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { marketSource } from '../../../../bricks/kit/hours/markets.fixture'
+import { APART_CODE, spreadKeyOf } from '../../../../bricks/kit/sources/note-key'
 import { marketsGraph } from '../../../protocol/agree/markets.fixture'
 import { makeBundle } from '../../../workflow/bundle/make-bundle'
 import { compile } from '../../../workflow/compile/compile'
@@ -127,4 +128,15 @@ test('a source without a timestamp gets advice after a day of open hours with on
   expect(await mixed.scan(HOUR_MS, { A: '7', B: '3', c: '7' })).toMatchObject([
     { cause: 'source_unchanged', subject: `${NODE} A (unchanged)` },
   ])
+})
+
+test('sources that are far apart alert at once, and recover once they have stayed close', async () => {
+  const { scan } = deploy([undated('A'), undated('B'), undated('C')])
+  const close = { A: '7', B: '7.01', C: '7' }
+  expect(await scan(HOUR_MS, close)).toEqual([])
+  expect(await scan(1_000, { A: '7', B: '9', C: '8', [spreadKeyOf()]: APART_CODE })).toMatchObject([
+    { cause: 'sources_apart', headline: 'The sources are far apart.', detail: 'A 7, B 9, C 8.', isEnding: false },
+  ])
+  expect(await scan(HOUR_MS, close)).toMatchObject([{ cause: 'sources_apart', isEnding: true }])
+  expect(await scan(HOUR_MS, close)).toEqual([])
 })

@@ -1,9 +1,10 @@
-import { concatHex, encodeAbiParameters, pad, zeroAddress, zeroHash } from 'viem'
+import { concatHex, decodeFunctionData, encodeAbiParameters, erc20Abi, pad, zeroAddress, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { safeCallsDeployed } from '../../../contracts/deployed.gen'
+import { safeAbi } from '../../../protocol/settle/safe-grant/facts'
 import { addressOf, idOf } from '../../testing/stand-ins.fixture'
-import { readGrantState, readSafeSetup, readToken, readTokenDecimals, readTokenSymbol } from './read-safe'
+import { readGrantState, readJobFacts, readSafeSetup, readToken, readTokenDecimals, readTokenSymbol, safeForwarderOf } from './read-safe'
 
 const [SAFE, TOKEN] = [1, 2].map(addressOf)
 const chainOf = (replyTo) => ({ tryCall: async ({ data }) => ({ ok: replyTo(data) !== undefined, data: replyTo(data) }) })
@@ -70,4 +71,34 @@ test.each([
   const job = { account: { safe: SAFE, job: zeroHash, allowances: [] }, earlier: [{ allowances: [{ asset: TOKEN }] }] }
   const allowances = state.module === 'present' ? [{ asset: zeroAddress }, { asset: TOKEN }] : []
   expect(await readGrantState(chain, job)).toMatchObject({ ...state, allowances })
+})
+
+const [SPENDER, TARGET] = [3, 4].map(addressOf)
+const FORWARDER = safeForwarderOf(idOf(1))
+
+test.each([
+  ['nothing unusual', '', {}],
+  ['its forwarder as an owner', `isOwner ${FORWARDER}`, { isForwarderPrivileged: true }],
+  ['its forwarder as a module', `isModuleEnabled ${FORWARDER}`, { isForwarderPrivileged: true }],
+  ['a target as a module', `isModuleEnabled ${TARGET}`, { targets: [{ address: TARGET, hasCode: true, isModule: true }] }],
+  ['an approval for its forwarder', `allowance ${FORWARDER}`, { approvals: [{ token: TOKEN, spender: FORWARDER, amount: 1n }] }],
+  ['an approval for a target', `allowance ${TARGET}`, { approvals: [{ token: TOKEN, spender: TARGET, amount: 1n }] }],
+  ['an approval that an earlier version made', `allowance ${SPENDER}`, { approvals: [{ token: TOKEN, spender: SPENDER, amount: 1n }] }],
+  ['a token’s approval for itself', `allowance ${TOKEN}`, {}],
+])('the facts of a job whose Safe has %s', async (_, yes, facts) => {
+  function replyTo(data) {
+    const { functionName, args = [] } = decodeFunctionData({ abi: [...erc20Abi, ...safeAbi], data })
+    return idOf(Number(`${functionName} ${args.at(-1)}`.toLowerCase() === yes.toLowerCase()))
+  }
+  const code = async (address) => (address === TARGET ? '0x01' : '0x')
+  const chain = { ...chainOf(replyTo), code, balanceWei: async () => 0n, settings: { id: 'eip155:1' } }
+  const account = { safe: SAFE, job: zeroHash, allowances: [], rules: [{ to: TARGET }], calls: [{ signature: 'poke()' }] }
+  const earlier = [{ allowances: [{ asset: TOKEN }], calls: [SPENDER, TOKEN].map((spender) => ({ asset: TOKEN, spender })) }]
+  expect(await readJobFacts({}, chain, { account, earlier }, { id: idOf(1) })).toMatchObject({
+    assets: [{ asset: zeroAddress }, { asset: TOKEN }],
+    approvals: [],
+    isForwarderPrivileged: false,
+    targets: [{ address: TARGET, hasCode: true, isModule: false }],
+    ...facts,
+  })
 })

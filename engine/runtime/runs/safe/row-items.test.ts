@@ -1,8 +1,9 @@
 import { pad } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { hashCalls } from '../../../protocol/settle/safe-batch/batch'
 import { itemKeysOf, jobKeyOf, rowKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { storeRowItems } from './row-items'
+import * as outcomes from '../outcome'
+import { replacedByLists, storeRowItems } from './row-items'
 
 const account = { chain: 'eip155:1', safe: pad('0xa1', { size: 20 }), job: pad('0x01') }
 const refusal = { code: 'held', message: 'It is held.', remedy: 'Wait.' }
@@ -72,4 +73,19 @@ test.each([
 test('equal rows without an id each get an item', async () => {
   const row = { ...small, id: undefined }
   expect(new Set((await storeMessage([row, row])).opened).size).toBe(2)
+})
+
+test.each([
+  ['due', [0], {}, true],
+  ['paid', [], { paid: [0] }, true],
+  ['held', [], { held: [0] }, true],
+  ['paid, but not compared', [], { uncompared: [0] }, true],
+  ['left out', [], {}, false],
+])('a list replaces the item of a failed report whose row is %s', async (_, due, others, isReplaced) => {
+  vi.spyOn(outcomes, 'agreementOf').mockResolvedValue({ dueRows: { pay: due }, otherRows: { pay: { paid: [], held: [], ...others } } })
+  const batch = { ...account, items: [small] }
+  const { key } = itemKeysOf({ chain: account.chain, batch, isUnique: false }, [])
+  const loaded = { run: {}, bundle: { content: { settlements: [{ node: 'feed' }, { node: 'pay', account }] } } }
+  const lists = new Map([['pay', { rows: [small] }]])
+  expect(await replacedByLists({}, loaded, { lists }, [key, key.replace('eip155:1', 'eip155:2')])).toEqual(isReplaced ? [key] : [])
 })
