@@ -67,11 +67,13 @@ const cachedLines = createLruCache<{ line: ResultLine; paying: readonly StepAcco
 export async function findResultLines(db: Database, runs: readonly ListedRun[]): Promise<Map<string, ResultLine>> {
   const keyOf = ({ id, lastSeq, endedMs }: ListedRun) => `${id} ${lastSeq} ${endedMs}`
   const lines = new Map<string, ResultLine>()
-  for (const run of runs) {
-    const cached = cachedLines.get(keyOf(run))
-    if (cached && (cached.missing === 0 || (await findTokenSymbols(cached.paying)).missing === cached.missing))
-      lines.set(run.id, cached.line)
-  }
+  await Promise.all(
+    runs.map(async (run) => {
+      const cached = cachedLines.get(keyOf(run))
+      if (cached && (cached.missing === 0 || (await findTokenSymbols(cached.paying)).missing === cached.missing))
+        lines.set(run.id, cached.line)
+    }),
+  )
   const missing = runs.filter(({ id }) => !lines.has(id))
   if (missing.length === 0) return lines
   const results = await findResults(
