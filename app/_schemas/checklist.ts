@@ -13,6 +13,7 @@ const itemSchema = z.object({
   id: itemId,
   title: z.string(),
   state: z.enum(['done', 'open', 'waived']),
+  isUnchecked: z.literal(true).optional().meta({ description: 'Set on a done item whose check has not finished, so it may still open.' }),
   summary: z.string(),
   findings: z.array(
     checklistRiskSchema.extend({

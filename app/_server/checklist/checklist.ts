@@ -30,7 +30,7 @@ export async function getChecklist({ params: { id } }: Call<'getChecklist'>, req
   )
   // The waiver of a fixed item is deleted, so that it does not hide the risk if that returns.
   for (const { item, createdMs } of rows)
-    if (items.some((one) => one.id === item && one.state === 'done'))
+    if (items.some((one) => one.id === item && one.state === 'done' && !one.isUnchecked))
       await database().checklistWaiver.deleteMany({ where: { deploymentId: id, item, createdMs } })
   const { consumer = null, feeds = [] } = facts
   return {

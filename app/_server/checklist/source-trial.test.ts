@@ -58,3 +58,20 @@ test('a trial uses the counted observation in which most sources answered', asyn
   vi.spyOn(core, 'trySources').mockImplementation(({ nowMs }, exchanges) => [nowMs, exchanges])
   expect(await performSourceTrial({ run: idOf(1) })).toEqual([2, observations[1].exchanges])
 })
+
+test('a run without a usable recording is no trial, and one that observed nothing is not chosen', async () => {
+  const runs = [{ id: idOf(0), agreement: {} }, { id: idOf(1) }]
+  const now = vi.spyOn(Date, 'now')
+  const job = vi.spyOn(jobs, 'runJob')
+  vi.spyOn(core, 'beforeTrial').mockReturnValue({ deciding: [], untried: ['A', 'B'] })
+  stubDatabase({ run: { findFirst: async ({ where }) => runs.findLast(({ agreement }) => agreement || !where.agreement) } })
+  const states = []
+  for (const reply of [null, { deciding: [], untried: ['B'] }, null]) {
+    now.mockReturnValue(runs.length * 3_600_000)
+    job.mockImplementation(async () => Response.json(reply))
+    states.push((await readSourceTrial('unrecorded', 1, { id: 'bundle' })).state)
+    runs.push({ id: idOf(runs.length), agreement: {} })
+  }
+  expect(states).toEqual(['no-recording', 'tried', 'tried'])
+  expect(job.mock.calls.map(([{ run }]) => run)).toEqual([0, 2, 3].map(idOf))
+})

@@ -44,11 +44,11 @@ export async function readSourceTrial(deploymentId: string, version: number, bun
   return entry.trial
 }
 
-/** The first attempt prefers a run that wrote, because a skipped one may have found its sources closed. */
+/** Finds a run with agreed observations. The first attempt prefers one that wrote, because a skipped one may have found its sources closed. */
 async function findRun(deploymentId: string, version: number, attempts: number): Promise<string | undefined> {
   const newest = (...statuses: string[]) =>
     database().run.findFirst({
-      where: { deploymentId, version, status: { in: statuses } },
+      where: { deploymentId, version, status: { in: statuses }, clearedMs: null, agreement: { isNot: null } },
       orderBy: { number: 'desc' },
       select: { id: true },
     })
@@ -59,14 +59,15 @@ async function runTrial(entry: Entry, runId: string): Promise<void> {
   const known = entry.trial
   entry.runId = runId
   entry.notBeforeMs = Number.POSITIVE_INFINITY
-  // A repeat keeps the state `tried`, because any other one opens the checklist’s item.
+  // A repeat keeps the state `tried`, because any other one marks the checklist’s item as unchecked.
   const isRepeat = known.state === 'tried'
   if (!isRepeat) entry.trial = { ...known, state: 'running' }
   try {
     const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
-    const found = replySchema.parse(await reply.json()) ?? known
-    const deciding = [...new Set([...known.deciding, ...found.deciding])].sort()
-    entry.trial = { deciding, untried: known.untried.filter((name) => found.untried.includes(name)), state: 'tried' }
+    const found = replySchema.parse(await reply.json())
+    const deciding = [...new Set([...known.deciding, ...(found?.deciding ?? [])])].sort()
+    const untried = known.untried.filter((name) => !found || found.untried.includes(name))
+    entry.trial = { deciding, untried, state: found || isRepeat ? 'tried' : 'no-recording' }
   } catch (error) {
     entry.trial = { ...known, state: isRepeat ? 'tried' : 'failed', code: problemOf(error).code }
   }

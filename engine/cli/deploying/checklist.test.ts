@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { warnOfPlainChannel } from './checklist'
+import * as remote from '../remote'
+import { runChecklist, warnOfPlainChannel } from './checklist'
 import { readConsumerOption } from './read-consumer'
 
 test.each<[Parameters<typeof warnOfPlainChannel>[0], number]>([
@@ -25,3 +26,11 @@ test.each(['bank', 'own,max-age=soon', 'own,max-age=1h or 2h', 'own,decimals=', 
   '--consumer %s is refused',
   (text) => expect(() => readConsumerOption(text)).toThrow(/^--consumer/),
 )
+
+test('an item that is not checked yet is named, and does not change the exit code', async () => {
+  const items = [{ id: 'sources', state: 'done', isUnchecked: true, summary: 'It is not known yet.', findings: [], waiver: null }]
+  vi.spyOn(remote, 'connect').mockReturnValue({ client: { getChecklist: async () => ({ items }) } })
+  const printed = vi.spyOn(console, 'log').mockImplementation(() => {})
+  expect(await runChecklist(`0x${'1'.repeat(64)}`, { json: false })).toBe(0)
+  expect(printed.mock.calls.join('\n')).toMatch(/^pending sources .*Nothing is open. Not checked yet: sources.$/s)
+})

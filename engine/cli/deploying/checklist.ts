@@ -82,13 +82,18 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
     for (const item of items) printItem(item, id)
     if (consumer === null) console.log(`\nTo check the feeds for what will read them, add: --consumer ${CONSUMER_KINDS.join('|')}`)
     if (consumerNotes.length > 0) console.log(`\n${consumerNotes.map((note) => oneLine(note)).join('\n')}`)
-    console.log(open === 0 ? '\nNothing is open.' : `\n${open} open. To accept a risk, add: --waive ITEM --reason TEXT`)
+    const unchecked = items.flatMap((item) => (item.isUnchecked ? item.id : []))
+    const pending = unchecked.length > 0 ? ` Not checked yet: ${oneLine(unchecked.join(', '))}.` : ''
+    console.log(open === 0 ? `\nNothing is open.${pending}` : `\n${open} open.${pending} To accept a risk, add: --waive ITEM --reason TEXT`)
   }
   return open === 0 ? EXIT.ok : EXIT.different
 }
 
-function printItem({ id, state, summary, findings, waiver }: ReplyOf<'getChecklist'>['items'][number], deployment: string): void {
-  console.log(`${oneLine(state).padEnd(8)}${oneLine(id).padEnd(12)}${oneLine(summary)}`)
+function printItem(
+  { id, state, isUnchecked, summary, findings, waiver }: ReplyOf<'getChecklist'>['items'][number],
+  deployment: string,
+): void {
+  console.log(`${oneLine(isUnchecked ? 'pending' : state).padEnd(8)}${oneLine(id).padEnd(12)}${oneLine(summary)}`)
   const lines =
     state === 'open'
       ? [

@@ -24,15 +24,15 @@ export function ChecklistCard({ deployment, chains }: { deployment: Deployment; 
   // The sheet belongs to the card, because its item’s row disappears as soon as the new version is signed.
   const [focus, setFocus] = useState<SheetFocus>()
   const items = query.state === 'ready' ? query.data.items : []
-  const count = (state: string) => items.filter((item) => item.state === state).length
-  const shown = items.filter(({ state }) => showsAll || state === 'open')
+  const count = (state: string) => items.filter((item) => item.state === state && !item.isUnchecked).length
+  const shown = items.filter(({ state, isUnchecked }) => showsAll || state === 'open' || isUnchecked)
   return (
     <Card
       flush
       title={texts.title}
       hint={items.length > 0 && texts.open(count('open'))}
       end={
-        count('open') < items.length && (
+        count('done') + count('waived') > 0 && (
           <Button size="sm" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
             {texts.closed(count('done'), count('waived'))}
           </Button>

@@ -63,7 +63,7 @@ export function ItemFix(props: FixProps) {
     case 'safe':
       return <p className="text-ink-2">{texts.safe}</p>
     case 'sources':
-      return has('untried') ? null : <Link href={editorHrefOf(deployment)} label={texts.sources} />
+      return <Link href={editorHrefOf(deployment)} label={texts.sources} />
     case 'operators':
       return (
         <>

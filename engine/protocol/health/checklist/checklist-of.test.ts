@@ -39,9 +39,6 @@ test.each<[string, string, Change]>([
   ['demo data', 'sources', { sources: { ...ready.sources, isDemo: true } }],
   ['an unconfirmed pay list', 'sources', { unconfirmedLists: ['pay'] }],
   ['a source without guards', 'sources', { sources: { ...ready.sources, unguarded: ['api.example.com'] } }],
-  ['sources that have no run to be tried with', 'sources', untried('no-run')],
-  ['sources that are being tried', 'sources', untried('running')],
-  ['a failed trial', 'sources', untried('failed')],
   ['a source in which the trial has found no number', '', untried('tried')],
   ['a lost source', 'sources', { sources: { ...ready.sources, lost: 1 } }],
   ['simulated workers', 'operators,approvers', { operators: null }],
@@ -83,6 +80,12 @@ test('a new feed’s gas can be done, but its duration is not promised', () => {
   const items = checklistOf({ ...ready, ...on({ gas: { ...relayer, isKnown: false } }) }, [])
   const summary = 'It lasts 14 days, or less if a new deployment writes more often.'
   expect(items.find(({ id }) => id === 'gas')).toMatchObject({ state: 'done', summary })
+})
+
+test.each(['no-run', 'no-recording', 'running', 'failed', 'tried'] as const)('a trial in the state %s opens no item', (state) => {
+  const item = checklistOf({ ...ready, ...untried(state) }, []).find(({ id }) => id === 'sources')
+  expect(item).toMatchObject({ state: 'done', findings: [], summary: expect.stringContaining('not known yet') })
+  expect(item?.isUnchecked).toBe(state === 'tried' ? undefined : true)
 })
 
 test('a trial that is repeated after a restart does not end the waiver of another risk', () => {

@@ -95,8 +95,8 @@ export function checkSources({ sources, chains, unconfirmedLists = [] }: Checkli
   return {
     done: count === 0 ? 'It fetches no data.' : independence.verdict,
     notes: independence.notes,
-    // The trial is repeated after every restart. Beside other findings, waiting for it would end their waiver each time.
-    findings: findings.length > 0 ? findings : independence.pending,
+    isUnchecked: independence.isUnchecked,
+    findings,
   }
 }
 

@@ -23,7 +23,7 @@ export type ChainFacts<Fact extends keyof ChecklistChain> = { chains: readonly P
 interface SourceTrialFacts {
   deciding: string[]
   untried: string[]
-  state: 'no-run' | 'running' | 'tried' | 'failed'
+  state: 'no-run' | 'no-recording' | 'running' | 'tried' | 'failed'
   /** The error code of a failed trial. */
   code?: string
 }

@@ -6,6 +6,7 @@ type Facts = Pick<ChecklistFacts, 'sources' | 'chains'>
 
 const UNTRIED_REMEDIES = {
   'no-run': 'The sources are tried with the responses of a successful run. Wait until this version has finished one.',
+  'no-recording': 'The run’s responses were not kept, or are too large to try. Wait for a later run, or run the stress test in the editor.',
   running: 'The sources are being tried. Read the checklist again in a minute.',
   tried: 'The recorded run has no usable number from there. Wait for a later run, or run the stress test in the editor.',
   failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor.',
@@ -20,7 +21,7 @@ function nameSome(names: readonly string[]): string {
 }
 
 /** Names the sources that can move a written value alone. A contract’s own rate is no finding, because no second source exists for it. */
-export function checkIndependence(facts: Facts): { verdict: string; findings: Finding[]; notes: string[]; pending: Finding[] } {
+export function checkIndependence(facts: Facts): { verdict: string; findings: Finding[]; notes: string[]; isUnchecked: boolean } {
   const { trial, roles: { contracts = [], quotes = [] } = {} } = facts.sources
   const { deciding, untried, state, code } = trial
   const ofKind = (wanted: string) => deciding.filter((name) => contracts.some(({ provider, kind }) => provider === name && kind === wanted))
@@ -53,15 +54,15 @@ export function checkIndependence(facts: Facts): { verdict: string; findings: Fi
     ...describeChains(facts),
   ]
   const unknown = `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`
-  // What a finished trial leaves out is no finding, because some sources never give a number, such as a randomness beacon.
-  const pending = untried.length > 0 && state !== 'tried' ? [finding('untried', unknown, UNTRIED_REMEDIES[state])] : []
+  // What a finished trial leaves out is not waited for, because some sources never give a number, such as a randomness beacon.
+  const isUnchecked = untried.length > 0 && state !== 'tried'
   const verdict =
     untried.length > 0
       ? `${unknown} ${UNTRIED_REMEDIES[state]}`
       : rates.length > 0
         ? 'No written value depends on a single market or API.'
         : 'No written value depends on a single source.'
-  return { verdict, findings, notes, pending }
+  return { verdict, findings, notes, isUnchecked }
 }
 
 function describeChains({ sources: { roles, chainNames = {} }, chains }: Facts): string[] {
