@@ -130,7 +130,7 @@ export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { creationResources } from './protocol/settle/resources'
 export { type HashedItem, hashedItemsOf } from './protocol/settle/safe-batch/quote-inputs'
-export { shortfallOfItem, shortfallRemedy, splitShortfall, takesOverItem } from './protocol/settle/safe-batch/shortfall'
+export { readRowCost, shortfallOfItem, shortfallRemedy, splitShortfall, takesOverItem } from './protocol/settle/safe-batch/shortfall'
 export { describeId } from './protocol/settle/safe-grant/describe-id'
 export { EXPERIMENTAL_MODULE } from './protocol/settle/safe-grant/exposure'
 export {

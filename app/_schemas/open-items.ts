@@ -35,8 +35,12 @@ const openItemSchema = z.object({
       }),
       state: z.enum(['short', 'funded', 'paying']).optional().meta({
         description:
-          '`short` and `funded` are by the Safe’s current balance. `paying`: a later run’s payment is not final yet. Absent if that is not known.',
+          '`short` and `funded` compare the Safe’s current balance with all open items. `paying`: a later run’s payment is not final yet. Absent if that is not known.',
       }),
+      balance: z
+        .string()
+        .optional()
+        .meta({ description: 'What the Safe holds now, with its unit, if it is not known whether that is enough.' }),
       safe: z.string(),
       chain: chainId,
       isPolled: z.boolean().meta({ description: 'Whether the next run reads the list again, and pays the item.' }),

@@ -2,17 +2,18 @@ import { expect, test, vi } from 'vitest'
 import { openItemListSchema } from '@/app/_schemas'
 import * as core from '@/engine/core'
 import * as server from '@/engine/server'
-import { stubDatabase } from '../testing/stand-ins.fixture'
+import { stubDatabase, stubInstallation } from '../testing/stand-ins.fixture'
 import { listOpenItems } from './open-items'
 
 async function itemOf({ key = null, code = null, isShort = false, newest = [] }) {
-  const row = { runId: 'r', slot: 0, key, reason: '', run: {}, chain: 'eip155:1', validUntilMs: 2, observedAtMs: 1 }
+  const row = { runId: 'r', slot: 0, key, reason: '', remedy: '', run: {}, chain: 'eip155:1', validUntilMs: 2, observedAtMs: 1 }
   const call = { ...row, key: 'r/0', bundleText: null, code }
   stubDatabase({
     deployment: { count: async () => 1 },
     openItem: { findMany: async () => [row], count: async () => 1, aggregate: async () => ({ _count: 1, _max: {} }) },
     $queryRaw: async ([sql]) => (sql.includes('o.run_id') ? [call] : sql.includes('b.text') ? newest.map((text) => ({ text })) : []),
   })
+  stubInstallation({ chains: new Map() })
   vi.spyOn(openItemListSchema, 'parse').mockImplementation((list) => list)
   vi.spyOn(core, 'readBundle').mockImplementation((content) => ({ content }))
   vi.spyOn(server, 'mayRepeatWork').mockImplementation((content) => content === 'repeats')

@@ -5,7 +5,7 @@ import { type ShortfallFacts, updateShortfall } from './shortfall-state'
 
 const [safe, token] = [`0x${'5a'.repeat(20)}`, `0x${'7b'.repeat(20)}`] as const
 const shortfall = { amount: '0.4 USDC', safe, chain: 'eip155:1', isPolled: true }
-const holds = (balance: bigint) => ({ holding: { balance, decimals: 6 } })
+const holds = (balance: bigint) => ({ holding: { balance, decimals: 6, owed: 500_000n } })
 
 function update(facts: Partial<ShortfallFacts>, needed?: Parameters<typeof shortfallRemedy>[2]) {
   const remedy = `${shortfallRemedy(shortfall.amount, safe, needed)} Other advice.`
@@ -23,4 +23,5 @@ test.each<[string, Partial<ShortfallFacts>, RegExp]>([
   for (const asset of [token, zeroAddress]) expect(update(facts, { asset, amount: '0.5' })).toMatch(text)
 })
 
-test('a balance says nothing if the needed one is unknown', () => expect(update(holds(10n ** 9n))).toMatch(/^undefined 0.4 USDC/))
+test('a balance is only stated if the needed one is unknown', () =>
+  expect(update(holds(10n ** 9n))).toMatch(/^undefined 0.4 USDC: .* now holds 1000 USDC. .* Other advice.$/))

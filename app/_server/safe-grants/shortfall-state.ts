@@ -1,4 +1,4 @@
-import { formatUnits, parseUnits } from 'viem'
+import { formatUnits } from 'viem'
 import type { OpenItem } from '@/app/_schemas'
 import { lowerHex } from '@/bricks/kit/safe/payload'
 import { shortfallRemedy, splitShortfall } from '@/engine/server'
@@ -11,8 +11,8 @@ export interface ShortfallFacts {
   isTaken: boolean
   /** Whether a later run is making this item’s payment, and has not ended. */
   isPaying: boolean
-  /** The Safe’s balance in base units. It is absent if it is unknown, or if other payments are about to leave it. */
-  holding?: { balance: bigint; decimals: number } | undefined
+  /** The Safe’s balance in base units, if it is known. `owed` covers all of the deployment’s unpaid work, and is undefined in any doubt. */
+  holding?: { balance: bigint; decimals: number; owed: bigint | undefined } | undefined
 }
 
 const PAYING = 'A later run is paying from the Safe. Send no more funds until that payment is final.'
@@ -28,9 +28,16 @@ export function updateShortfall(
   const before = (sentence: string) => `${sentence} ${advice}`.trim()
   if (isPaying) return { shortfall: { ...shortfall, state: 'paying' }, remedy: before(PAYING) }
   if (isTaken) return { shortfall: undefined, remedy: advice }
-  if (!needed || !holding) return stored
-  const missing = parseUnits(needed.amount, holding.decimals) - holding.balance
-  if (missing <= 0n) return { shortfall: { ...shortfall, state: 'funded' }, remedy: before(FUNDED) }
-  const amount = shortfall.amount.replace(/[\d.]+/, formatUnits(missing, holding.decimals))
-  return { shortfall: { ...shortfall, amount, state: 'short' }, remedy: before(shortfallRemedy(amount, lowerHex(shortfall.safe), needed)) }
+  if (!holding || shortfall.amount.includes(' base units ')) return stored
+  const { balance, decimals, owed } = holding
+  const withUnit = (amount: bigint) => shortfall.amount.replace(/^(at least )?[\d.]+/, formatUnits(amount, decimals))
+  if (!needed || owed === undefined) {
+    const holds = withUnit(balance)
+    const sentence = `The Safe needed ${shortfall.amount} more at the last attempt, and now holds ${holds}. Send anything that is still missing to ${shortfall.safe}.`
+    return { shortfall: { ...shortfall, balance: holds }, remedy: before(sentence) }
+  }
+  if (balance >= owed) return { shortfall: { ...shortfall, state: 'funded' }, remedy: before(FUNDED) }
+  const amount = withUnit(owed - balance)
+  const remedy = shortfallRemedy(amount, lowerHex(shortfall.safe), { ...needed, amount: formatUnits(owed, decimals) })
+  return { shortfall: { ...shortfall, amount, state: 'short' }, remedy: before(remedy) }
 }

@@ -5,6 +5,7 @@ import { bundleFacts } from '../bundles/bundles'
 import { database } from '../database'
 import { installation } from '../installation'
 import { createRecentReads } from '../queries/recent-read'
+import { type Debts, type Fund, readDebts, totalOwed } from './owed'
 import { updateShortfall } from './shortfall-state'
 
 interface StoredItem {
@@ -21,13 +22,12 @@ interface StoredItem {
 const BALANCE_AGE_MS = 3_000
 const balances = createRecentReads<bigint>(1_000)
 
-const runsSchema = z.array(z.object({ id: z.string(), number: z.int(), isMined: z.boolean() }))
+const runsSchema = z.array(z.object({ id: z.string(), number: z.int() }))
 
 /** Returns a deployment’s runs that have signed calls and have not ended, unless a call has failed and none was delivered. */
 async function findPayingRuns(deploymentId: string) {
   return runsSchema.parse(
-    await database().$queryRaw`select r.id, r.number, r.mined_seq is not distinct from r.last_seq or (
-        select coalesce(bool_and(s.delivered is not null), false) from settlement s where s.run_id = r.id) as "isMined"
+    await database().$queryRaw`select r.id, r.number
       from run r where r.deployment_id = ${deploymentId} and r.status = 'settling' and (
         exists (select from settlement s where s.run_id = r.id and s.delivered)
         or exists (select from attestation a where a.run_id = r.id and a.slot >= 0)
@@ -44,18 +44,35 @@ async function findSentReports(runs: readonly { id: string }[]) {
   return rows.flatMap(({ delivered, payload, ...target }) => (delivered === false ? [] : { ...target, payload: lowerHex(payload) }))
 }
 
-async function findHolding({ deploymentId, remedy, run }: StoredItem, { chain: id, safe }: { chain: string; safe: string }) {
-  const { needed } = splitShortfall(remedy)
-  const chain = needed && installation().chains.get(id)
-  if (!chain) return undefined
+/** Finds the asset that an item lacks. A remedy that names none can only mean the workflow’s only one. */
+async function findFund({ deploymentId, remedy, run }: StoredItem, { chain, safe }: Pick<Fund, 'chain' | 'safe'>) {
   const db = database()
   const version = await db.deploymentVersion.findFirst({ where: { deploymentId, n: run.version }, select: { bundleCid: true } })
   const accounts = (version && (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)?.accounts) ?? []
-  const allowance = accounts.flatMap((one) => (one.chain === id ? one.allowances : [])).find(({ asset }) => asset === needed.asset)
-  if (!allowance) return undefined
-  const read = () => readHolding(chain, lowerHex(safe), needed.asset)
-  const balance = await balances(`${id} ${safe} ${needed.asset}`, read, () => BALANCE_AGE_MS)
-  return balance === undefined ? undefined : { balance, decimals: allowance.decimals }
+  const allowances = accounts.flatMap((one) => (one.chain === chain ? one.allowances : []))
+  const isOnlyAsset = new Set(allowances.map(({ asset }) => asset)).size === 1
+  const { needed } = splitShortfall(remedy)
+  const found = allowances.find(({ asset }) => (needed ? asset === needed.asset : isOnlyAsset))
+  return found && { chain, safe, asset: found.asset, decimals: found.decimals, isOnlyAsset }
+}
+
+/** Returns a function that reads the balance for an item. The items of one page share what is read and summed. */
+function createHoldings() {
+  let debts: Promise<Debts | undefined> | undefined
+  const totals = new Map<string, bigint | undefined>()
+  return async (item: StoredItem, place: Pick<Fund, 'chain' | 'safe'>) => {
+    const chain = installation().chains.get(place.chain)
+    const fund = chain && (await findFund(item, place))
+    if (!fund) return undefined
+    debts ??= readDebts(item.deploymentId)
+    const known = await debts
+    const key = JSON.stringify(fund)
+    if (!totals.has(key)) totals.set(key, known && totalOwed(known, fund))
+    const read = () => readHolding(chain, lowerHex(fund.safe), fund.asset)
+    // A balance from before the last payment must not be compared with what is owed after it.
+    const balance = await balances(`${key} ${known?.lastPaidMs}`, read, () => BALANCE_AGE_MS)
+    return balance === undefined ? undefined : { balance, decimals: fund.decimals, owed: totals.get(key) }
+  }
 }
 
 /** Returns the current shortfall and remedy of each of a deployment’s items, or undefined for one that never waited for a Safe’s funds. */
@@ -64,6 +81,7 @@ export async function findShortfalls(items: readonly StoredItem[]) {
   const runs = items[0] && shortfalls.some(Boolean) ? await findPayingRuns(items[0].deploymentId) : []
   const hasFailedReport = items.some(({ chain }, at) => chain !== null && shortfalls[at])
   const sent = hasFailedReport && runs.length > 0 ? await findSentReports(runs) : []
+  const findHolding = createHoldings()
   return Promise.all(
     items.map(async (item, at) => {
       const shortfall = shortfalls[at]
@@ -74,9 +92,7 @@ export async function findShortfalls(items: readonly StoredItem[]) {
       const isPaying = isRow
         ? isTaken && runs.some(({ number }) => number > item.runNumber)
         : item.key !== null && takesOverItem(sent, item.key)
-      // A row lacks what is missing after its list’s due rows, whose funds are in the Safe until they are mined.
-      const isBalanceSettled = !isTaken && !isPaying && (!isRow || runs.every(({ isMined }) => isMined))
-      const holding = isBalanceSettled ? await findHolding(item, shortfall) : undefined
+      const holding = isTaken || isPaying ? undefined : await findHolding(item, shortfall)
       return updateShortfall({ shortfall, remedy: item.remedy }, { isTaken, isPaying, holding })
     }),
   )

@@ -60,3 +60,9 @@ test('a Safe that has been funded is not asked for funds again', () => {
   expect(paying).not.toContain('Retry')
   expect(`${funded}${paying}`).not.toMatch(/0\.2 ETH|Copy 0x5a/)
 })
+
+test('a balance that may not be enough is stated beside the stored need', () => {
+  const html = show([{ ...item, shortfall: { ...shortfall, balance: '1 ETH' } }])
+  expect(html).toMatch(/needed 0.2 ETH more at the last attempt.*The Safe now holds 1 ETH.*Copy 0x5a.*Retry/)
+  expect(html).not.toContain('funded')
+})

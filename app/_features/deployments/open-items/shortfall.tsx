@@ -28,7 +28,7 @@ export function shortfallCardOf(
   const [item] = items
   // Calls on hold are the more urgent cause, and would hold the retry too.
   if (!item?.shortfall || items.some(({ holdsCalls }) => holdsCalls)) return undefined
-  const { amount, safe, chain, isPolled, mayRepeatWork, state } = item.shortfall
+  const { amount, safe, chain, isPolled, mayRepeatWork, state, balance } = item.shortfall
   const mayAct = deployment.role !== 'viewer' && deployment.status !== 'closed'
   const canRun = isPolled && !mayRepeatWork && !deployment.wokenBy && !deployment.scheduledOnly && !deployment.form
   const retry = item.canRetry ? (
@@ -43,10 +43,10 @@ export function shortfallCardOf(
     const step = texts.funded[mayAct && retry ? 'retry' : isPolled ? 'wait' : 'details']
     return { headline: texts.funded.headline, text: step + others, ...(mayAct && retry && { action: retry }) }
   }
-  const send = state === 'short' ? texts.send : texts.sendOnce
+  const send = state === 'short' ? texts.send : balance ? texts.sendRest(balance) : texts.sendOnce
   const next = mayAct && retry ? texts.thenRetry : isPolled ? texts.thenWait : texts.thenDetails
   return {
-    headline: texts.headline(amount),
+    headline: balance ? texts.lastNeed(amount) : texts.headline(amount),
     text: `${send(withChainNames(chain, chains))} ${next}${others}`,
     action: (
       <>

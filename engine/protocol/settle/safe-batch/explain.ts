@@ -130,7 +130,7 @@ function causeOfCall(error: CallError, batch: Pick<SafePayload, 'safe' | 'items'
     case 'ShortOfFunds': {
       const [amount, balance] = formatAmounts(names, error.args)
       const cause = `it needs ${amount}, and the Safe has ${balance} left after the calls before it`
-      const remedy = shortfallRemedy(formatMissing(names, batch, error.args), batch.safe, neededBalanceOf(names, error.args))
+      const remedy = shortfallRemedy(formatMissing(names, batch, error.args), batch.safe, neededBalanceOf(names, batch, error.args))
       return { code: 'safe_short_of_funds', cause, remedy }
     }
     case 'CallFailed':
@@ -212,8 +212,13 @@ export function explainMismatch(
   return { code: 'safe_items_differ', message: join('message'), remedy: join('remedy') }
 }
 
-/** Only the first call shows the needed balance: earlier calls may have brought in funds, or have been skipped as paid. */
-function neededBalanceOf({ account }: BatchNames, [item, call, token, needed]: readonly [bigint, bigint, Hex, bigint, bigint]) {
+/** Only a single call shows the balance that is enough: other calls may spend more, bring in funds, or be skipped as paid. */
+function neededBalanceOf(
+  { account }: BatchNames,
+  { items }: Pick<SafePayload, 'items'>,
+  [, , token, needed]: readonly [bigint, bigint, Hex, bigint, bigint],
+) {
   const allowance = account?.allowances.find(({ asset }) => asset === lowerHex(token))
-  return allowance && item === 0n && call === 0n ? { asset: allowance.asset, amount: formatUnits(needed, allowance.decimals) } : undefined
+  const isSingle = items.flatMap(({ calls }) => calls).length === 1
+  return allowance && isSingle ? { asset: allowance.asset, amount: formatUnits(needed, allowance.decimals) } : undefined
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { encodeSafePayload } from '../../../../bricks/kit/safe/payload'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { itemKeysOf, jobKeyOf, rowKeyOf } from './item-keys'
-import { shortfallOfItem, shortfallRemedy, takesOverItem } from './shortfall'
+import { readRowCost, shortfallOfItem, shortfallRemedy, takesOverItem } from './shortfall'
 
 const safe = pad('0x0a', { size: 20 })
 const remedy = shortfallRemedy('0.2 ETH', safe)
@@ -20,6 +20,11 @@ test.each([
 
 test('a text that only quotes such a remedy asks for no funds', () => {
   expect(shortfallOfItem({ ...row, remedy: `The contract says: ${remedy}` }, 'schedule')).toBeUndefined()
+})
+
+test('an id that reads like a cost is not taken for one', () => {
+  const cost = (amount: number) => `”: It needs ${amount}, and the Safe has 0 left.`
+  expect([`Item “7${cost(50)}`, `Item “7${cost(1)}${cost(50)}`].map(readRowCost)).toEqual(['50', undefined])
 })
 
 const chain = 'eip155:1'

@@ -26,6 +26,13 @@ export function splitShortfall(remedy: string): { needed: NeededBalance | undefi
   return { needed: amount === undefined ? undefined : { asset: lowerHex(token), amount }, advice: rest.slice(sentence.length).trim() }
 }
 
+/** Reads the cost of a held row from its reason, in whole units. Its remedy has only the total of the rows that were held with it. */
+export function readRowCost(reason: string): string | undefined {
+  // The row’s id comes first, and may contain any text.
+  const [, message = '', ...others] = reason.split('”: ')
+  return others.length > 0 ? undefined : /^It needs (\d+(?:\.\d+)?), and the Safe has /.exec(message)?.[1]
+}
+
 /** Reads the start of such a remedy. Returns undefined for any other. */
 export function readShortfall(remedy: string): { sentence: string; amount: string; safe: string } | undefined {
   const [sentence, amount, safe] = /^The Safe needs (.{1,200}?) more\. Send that to (0x[0-9a-f]{40})\./i.exec(remedy) ?? []

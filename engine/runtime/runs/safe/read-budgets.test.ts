@@ -4,6 +4,7 @@ import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { fitRows } from '../../../protocol/settle/safe-batch/fit-rows'
+import { readRowCost } from '../../../protocol/settle/safe-batch/shortfall'
 import * as jobs from '../../../protocol/settle/safe-grant/jobs'
 import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { accountOf } from '../../../workflow/compile/accounts'
@@ -46,6 +47,7 @@ test('a token’s symbol is read only if a row is short, and a failure to read i
   const { due, held } = await choose([5n, 1n, 1n])
   expect([due.length, held.length, symbolReads]).toEqual([1, 2, 1])
   expect(held[0].refusal.remedy).toContain(`of the token ${token} more`)
+  expect(readRowCost(held[0].refusal.message)).toBe('0.000001')
   expect(held[0].refusal.remedy).toContain(`It must hold 0.000002 of the token ${token}.`)
 })
 
