@@ -54,6 +54,14 @@ it.each([
   ['ids in upper case', [{ id: 'A-1' }, { id: 'a-1' }, { id: '0xab' }], { idCase: 'upper' }, ['1', 'id_case_changed', '1']],
   ['ids of another column than the confirmed one', [{ id: 'a-1' }], { idCase: 'upper', id: 'ref' }, ['1']],
   ['an id that can be two numbers', [{ id: '1,234', $written: { id: '1,234' } }], undefined, ['item_id_invalid']],
+  ['an id that a spreadsheet has rounded', [{ id: 123457000000, $written: { id: '1.23457E+11' } }], {}, ['item_id_invalid']],
+  ['a decimal id that is one number', [{ id: 1.5, $written: { id: '1.5' } }], {}, ['1']],
+  ['ids in lower case', [{ id: 'a-1' }, { id: 'A-1' }, { id: '0xAB' }], { idCase: 'lower' }, ['1', 'id_case_changed', '1']],
+  ['a confirmed column whose name has changed its case', [{ IN: 'EUR' }], { currency: ['EUR'], currencyField: 'in' }, ['1']],
+  ['two columns that could be the confirmed one', [{ IN: 'EUR', In: 'JPY' }], { currency: ['EUR'], currencyField: 'in' }, [CURRENCY]],
+  ['a last row without a line break', ['2', { $endsIn: 'amount' }], undefined, ['2', 'row_damaged']],
+  ['that row in a list that was confirmed with a line break', ['2', { $endsIn: 'amount' }], {}, ['2', 'row_damaged']],
+  ['that row in a list that was confirmed without one', ['2', { $endsIn: 'amount' }], { endsWithoutLineBreak: true }, ['2', '1']],
   ['a damaged row although no line break is expected', [{ $problem: 'Cut.' }], { endsWithoutLineBreak: true }, ['row_damaged']],
 ])('reads %s', (_, rows, confirmation, expected) => expect(check(rows, confirmation)).toEqual(expected))
 
