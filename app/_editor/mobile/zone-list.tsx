@@ -7,6 +7,7 @@ import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { ZoneCaption } from '@/app/_graph/marks/zone-mark'
 import { quorumOf } from '@/engine/core'
 import { cx } from '../../_ui/cx'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { CustomMark } from '../canvas/nodes/custom-mark'
@@ -24,6 +25,8 @@ import { useEditor, useEditorStore } from '../state/context'
 import { cardTexts } from '../texts/cards'
 import { dataTexts } from '../texts/data'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
+
+const DryResultLine = lazyComponent(() => import('./dry-result-line').then(({ DryResultLine }) => DryResultLine), { rare: true })
 
 const ZONE_STYLES = {
   worker: 'border-zone-head-line bg-zone-head',
@@ -58,6 +61,7 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
           <span className="float-right ml-2">
             <DemoDataLabel />
           </span>
+          {run.state === 'done' && result.ok && <DryResultLine run={run} />}
           {(agreed || !result.ok) && (
             <p className="text-ink-3 text-xs">
               {agreed ? dryRunPanelTexts.agreedValue : dryRunPanelTexts[result.report ? 'errorAnswer' : 'refused']}

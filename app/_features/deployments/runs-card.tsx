@@ -2,9 +2,10 @@
 import { useState } from 'react'
 import { ProblemState, QueryView } from '@/app/_client/query-view'
 import { foldIdleRuns } from '@/app/_features/runs/fold-idle-runs'
+import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import { RunTable } from '@/app/_features/runs/run-table'
 import { useRuns } from '@/app/_features/runs/use-runs'
-import type { Deployment } from '@/app/_schemas'
+import type { Deployment, RunSummary } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { Card } from '@/app/_ui/layout/card'
@@ -30,6 +31,11 @@ export function RunsCard({ deployment }: { deployment: Deployment }) {
   const showOlder = runs.length < items.length ? () => setExpanded(true) : more
   const { status, role, targets, nextDueMs } = deployment
   const upkeep = status === 'running' && role !== 'viewer' && targets.find(({ isSampleUpkeep }) => isSampleUpkeep)
+  // A finding’s card at the top of the page already gives this reason, so the row keeps only its result.
+  const withoutRepeatedReason = (run: RunSummary): RunSummary =>
+    run.status === 'failed' && run.result && deployment.findings?.some(({ harm }) => harm === capitaliseReason(run.reason))
+      ? { ...run, titledReason: '' }
+      : run
   const end = (
     <div className="flex items-center gap-3">
       {nextDueMs !== null && (
@@ -52,7 +58,7 @@ export function RunsCard({ deployment }: { deployment: Deployment }) {
       >
         {() => (
           <>
-            <RunTable runs={runs} owner={deployment.owner} isPaying={deployment.usesSafe === true} />
+            <RunTable runs={runs.map(withoutRepeatedReason)} owner={deployment.owner} isPaying={deployment.usesSafe === true} />
             {problem && <ProblemState className="m-4" title={texts.failed} problem={problem} onRetry={more} />}
             {showOlder && (
               <div className="flex justify-center border-line border-t p-2">

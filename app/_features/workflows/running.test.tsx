@@ -27,6 +27,11 @@ it('shows what was written last where there is no feed, and says when there is n
   expect(show(undefined)).toContain('No value yet')
 })
 
+it('does not claim that there is no value before it has loaded, and says that a first payment failed', () => {
+  expect(renderToStaticMarkup(<RunningView name="Feed" line={undefined} untilMs={9} runs={[]} unknown="" />)).not.toContain('No value')
+  expect(show(undefined, { ...run(1, 'failed', '5'), result: 'Nothing was paid' })).toContain('>Nothing was paid<')
+})
+
 it('shows a payment’s allowance until it refills or the version changes, also after many skipped runs', () => {
   const paid = (refillsAtMs: number): RunSummary => ({
     ...{ ...run(1, 'settled', '5'), result: 'Paid 400 USDC to 3 addresses' },

@@ -30,12 +30,14 @@ export function Running({ name, deployment }: { name: string; deployment: string
   const settled = useQuery(routes.listRuns, { query: { deployment, status: 'settled', limit: 1 } }, settings)
   const partly = useQuery(routes.listRuns, { query: { deployment, status: 'partly_settled', limit: 1 } }, settings)
   const older = [settled, partly].flatMap((query) => (query.state === 'ready' ? query.data.runs : []))
+  const states = [values.state, list.state]
   return (
     <RunningView
       name={name}
       line={values.state === 'ready' ? values.data.feeds[0]?.lines.at(-1) : undefined}
       untilMs={values.state === 'ready' ? values.atMs : 0}
       runs={runs}
+      unknown={states.includes('failed') ? texts.unavailable : states.includes('loading') ? '' : undefined}
       older={older.sort((a, b) => b.number - a.number)[0]}
     />
   )
@@ -48,6 +50,7 @@ export function RunningView({
   untilMs,
   runs,
   older,
+  unknown,
 }: {
   name: string
   line: FeedLine | undefined
@@ -55,6 +58,8 @@ export function RunningView({
   runs: readonly RunSummary[]
   /** The last run that did anything, if it is not among `runs`. */
   older?: RunSummary | undefined
+  /** What to show instead of “No value yet” while the values or the runs have not loaded. */
+  unknown?: string | undefined
 }) {
   const last = line?.values.at(-1)
   const chart = line && valueLine(line.values, { untilMs })
@@ -62,13 +67,13 @@ export function RunningView({
   const done = runs.find(hasDoneWork) ?? older
   // A new version may have another allowance.
   const allowance = done?.version === runs[0]?.version ? describeAllowances(done?.allowances, untilMs) : undefined
-  const result = last ? undefined : done?.result
+  const result = last ? undefined : (done ?? runs.find(({ status }) => status === 'failed'))?.result
   const amount = last?.amount ?? (done?.status === 'settled' && result === undefined ? done.amount : undefined)
   return (
     <section aria-label={texts.label(name)} className="mt-1 flex min-h-11 flex-col gap-1.5">
       <div className="flex h-6 items-center justify-between gap-3">
         <span title={result} className={cx('truncate', amount === undefined ? cx('text-xs', !result && 'text-ink-3') : 'figures text-sm')}>
-          {amount === undefined ? (result ?? texts.nothing) : formatNumber(amount)}
+          {amount === undefined ? (result ?? unknown ?? texts.nothing) : formatNumber(amount)}
         </span>
         {chart && (
           <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" className="h-6 w-24 shrink-0">

@@ -38,6 +38,7 @@ export const workflowTexts = {
     runs: (count: number) => (count === 1 ? 'The last run' : `The last ${count} runs`),
     run: (number: number, state: string) => `Run ${number}: ${state}`,
     nothing: 'No value yet',
+    unavailable: 'The status could not be loaded',
   },
   tryDemo: 'Try the demo feed',
   orTemplates: 'Or start from a template',
