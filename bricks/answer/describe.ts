@@ -17,6 +17,14 @@ export function describeAnswer(config: AnswerConfig, data: string): DescribedCal
   }
 }
 
+/** Names what the consumer gets: an error, or a single integer as it reads it. Other responses can be long, so they are left out. */
+export function describeAnswered(config: AnswerConfig, data = ''): string {
+  const [, only, other] = describeAnswer(config, data)?.args ?? []
+  if (only && config.protocol === 'functions' && isHex(data) && decodeFunctionData({ abi: routerAbi, data }).args[2] !== '0x')
+    return 'the request with an error'
+  return only && !other && /^u?int\d*$/.test(only.type) ? `the request with ${only.value}` : 'the request'
+}
+
 function describeFunctions(config: AnswerConfig, data: Hex): DescribedCall {
   const [id, response, err] = decodeFunctionData({ abi: routerAbi, data }).args
   const values =

@@ -5,7 +5,7 @@ import { answerCall } from './call'
 import { checkResponse } from './check'
 import { codes } from './codes'
 import { type AnswerConfig, answerConfig } from './config'
-import { describeAnswer } from './describe'
+import { describeAnswer, describeAnswered } from './describe'
 import { typicalGas } from './gas'
 import { AUTOMATIC_TYPES, decimalsAt, declaredTypes } from './response'
 
@@ -50,7 +50,7 @@ export default defineBrick({
     signature: ({ protocol }) => PROTOCOLS[protocol].signature,
     answers: ({ protocol }) => protocol,
     describe: describeAnswer,
-    results: () => [{ kind: 'action', verb: 'answer', object: 'the request' }],
+    results: (config, data) => [{ kind: 'action', verb: 'answer', object: describeAnswered(config, data) }],
     decimals: (config) =>
       Object.fromEntries(
         Object.keys(responsePorts(config)).flatMap((port) => {

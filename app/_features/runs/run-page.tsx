@@ -161,7 +161,7 @@ export function RunBody({
     <PageBody>
       <div className="flex flex-col gap-4 max-md:-order-2">
         {header}
-        <ResultLead run={run} />
+        <ResultLead run={run} feedName={bundle?.settlements.length === 1 ? bundle.settlements[0]?.feed?.description : undefined} />
       </div>
       {stream.kind === 'retrying' && <StaleBanner text={runTexts.events.staleText} sinceMs={stream.sinceMs} />}
       {stream.kind !== 'retrying' && <StaleQueryBanner query={query} />}

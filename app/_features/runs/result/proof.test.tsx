@@ -20,3 +20,15 @@ test('the proof is folded unless workers disagreed or a check failed', () => {
   expect(isOpen(render(run, sampleRuns.settled))).toBe(true)
   expect(isOpen(render(run, sampleRuns.refused))).toBe(true)
 })
+
+test('the proof stays folded if no worker had a value, because nobody disagreed', () => {
+  const [due, drawn, observed] = sampleRuns.refused
+  const failed = drawn.data.members.map(({ address }) => ({
+    ...observed,
+    data: { ...observed.data, worker: address, values: {}, faults: { median: 'The source is down.' } },
+  }))
+  const [refusal, end] = sampleRuns.refused.slice(-2)
+  const events = [due, drawn, ...failed, { ...refusal, data: { ...refusal.data, judgements: {} } }, end]
+  const numbered = events.map((event, at) => ({ ...event, seq: at + 1 }))
+  expect(isOpen(render(run, numbered, verdictOf(true)))).toBe(false)
+})

@@ -4,7 +4,7 @@ import { Badge, SimulatedBadge, type Tone } from '@/app/_ui/display/badge'
 import type { RunView } from '@/engine/core'
 import type { RunChecks } from '../evidence/check-run'
 import type { Verified } from '../evidence/use-verified'
-import { memberState } from '../run-labels'
+import { faultsOf, memberState } from '../run-labels'
 import { resultTexts } from './texts'
 
 const texts = resultTexts.proof
@@ -29,7 +29,9 @@ export function Proof({ view, verified, checks, isSimulated, children }: ProofPr
     view.settlements.some(({ state }) => state === 'included') && texts.notFinal,
   ]
   const isReorged = view.settlements.some(({ reorgs }) => reorgs > 0)
-  const needsAttention = tone === 'bad' || verified.state === 'failed' || outliers > 0 || view.refusal !== undefined || isReorged
+  // If no worker had a value, nobody disagreed, and the notice above already gives their error.
+  const isDisputed = outliers > 0 || (view.refusal !== undefined && view.members.some((member) => faultsOf(member) === undefined))
+  const needsAttention = tone === 'bad' || verified.state === 'failed' || isDisputed || isReorged
   const [hasOpened, setOpened] = useState(needsAttention)
   if (needsAttention && !hasOpened) setOpened(true)
   return (

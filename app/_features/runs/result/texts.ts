@@ -1,6 +1,7 @@
 /** The texts of a run’s result and of the badge that holds its proof. */
 export const resultTexts = {
   label: 'Result',
+  feed: (name: string) => `Feed: ${name}`,
   payments: {
     caption: 'Payments',
     id: 'Id',
