@@ -1,6 +1,17 @@
 import { type JSONPathQuery, type JSONValue, jsonpath } from 'json-p3'
 import type { Json } from './json'
-import { decide, filtersIn, keysOf, nameOf, queriesIn, readsField, readsRoot, resultFor, testsIn } from './json-path-conditions'
+import {
+  decide,
+  filtersIn,
+  innerNameOf,
+  keysOf,
+  nameOf,
+  queriesIn,
+  readsField,
+  readsRoot,
+  resultFor,
+  testsIn,
+} from './json-path-conditions'
 
 const { InfixExpression, RelativeQuery } = jsonpath.expressions
 
@@ -56,18 +67,20 @@ function fieldsOf(filter: Filter, goal: boolean, path: string): Found[] {
   const suspects = tests.flatMap(({ test, wanted, ifAbsent }) =>
     ifAbsent === !wanted ? [] : queriesIn(test).map((query) => ({ query, name: nameOf(query), isBare: query === test })),
   )
-  const own = suspects.flatMap(({ query, name }) => {
+  const own = suspects.flatMap(({ query, name }): Found[] => {
     if (name === '' || decide(top, (test) => (readsField(test, name) ? resultWithout(test, filter) : undefined)) === !goal) return []
     const keys = keysOf(query)
     const isWanted = suspects.some((other) => other.name === name && other.isBare && other.query.path.singularQuery())
     // `&&` binds tighter than `||`, and an alternative may be meant for the items without the field.
     const canRequire = goal && !isWanted && query.path.singularQuery() && !(top instanceof InfixExpression && top.operator === '||')
     const start = filter.token.index + 1
-    return {
+    const field = {
       ...{ name, isWanted },
       ...(keys.length > 0 && { keys }),
       ...(canRequire && { stricter: `${path.slice(0, start)}${query.toString()} && ${path.slice(start).trimStart()}` }),
     }
+    const inner = innerNameOf(query)
+    return inner === undefined ? [field] : [field, { name: inner, isWanted: false }]
   })
   const nested = tests.flatMap(({ test, wanted, ifAbsent }) => {
     // If a test is satisfied by a query that finds nothing, an inner filter helps by rejecting. Otherwise it helps by passing.

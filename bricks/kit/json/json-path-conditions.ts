@@ -65,5 +65,13 @@ export function keysOf(query: Query): (string | number)[] {
   return keys
 }
 
+/** Returns the name of a field that a query reads beyond its leading keys, such as `flags[*].cancelled`. No run can check for it. */
+export function innerNameOf(query: Query): string | undefined {
+  const { length } = keysOf(query)
+  const { segments } = query.path
+  const last = segments.at(-1)?.selectors[0]
+  return length > 0 && segments.length > length && last instanceof NameSelector ? `${nameOf(query)}[*].${last.name}` : undefined
+}
+
 /** The item itself has no name, and is never absent. */
 export const nameOf = (query: Query): string => (query.path.segments.length === 0 ? '' : keysOf(query).join('.') || query.toString())
