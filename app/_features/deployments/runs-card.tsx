@@ -2,7 +2,6 @@
 import { useState } from 'react'
 import { ProblemState, QueryView } from '@/app/_client/query-view'
 import { foldIdleRuns } from '@/app/_features/runs/fold-idle-runs'
-import { capitaliseReason } from '@/app/_features/runs/reason-text'
 import { RunTable } from '@/app/_features/runs/run-table'
 import { useRuns } from '@/app/_features/runs/use-runs'
 import type { Deployment, RunSummary } from '@/app/_schemas'
@@ -31,11 +30,10 @@ export function RunsCard({ deployment }: { deployment: Deployment }) {
   const showOlder = runs.length < items.length ? () => setExpanded(true) : more
   const { status, role, targets, nextDueMs } = deployment
   const upkeep = status === 'running' && role !== 'viewer' && targets.find(({ isSampleUpkeep }) => isSampleUpkeep)
-  // A finding’s card at the top of the page already gives this reason, so the row keeps only its result.
+  const openItems = deployment.findings?.find(({ cause }) => cause === 'open_items')?.detail
+  // The card of the open items already gives this reason, so the row keeps only its result.
   const withoutRepeatedReason = (run: RunSummary): RunSummary =>
-    run.status === 'failed' && run.result && deployment.findings?.some(({ harm }) => harm === capitaliseReason(run.reason))
-      ? { ...run, titledReason: '' }
-      : run
+    run.status === 'failed' && run.result && openItems?.startsWith(`Run ${run.number}: ${run.reason}`) ? { ...run, titledReason: '' } : run
   const end = (
     <div className="flex items-center gap-3">
       {nextDueMs !== null && (

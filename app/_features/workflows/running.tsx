@@ -30,7 +30,7 @@ export function Running({ name, deployment }: { name: string; deployment: string
   const settled = useQuery(routes.listRuns, { query: { deployment, status: 'settled', limit: 1 } }, settings)
   const partly = useQuery(routes.listRuns, { query: { deployment, status: 'partly_settled', limit: 1 } }, settings)
   const older = [settled, partly].flatMap((query) => (query.state === 'ready' ? query.data.runs : []))
-  const states = [values.state, list.state]
+  const states = [values, list, ...(settings.enabled ? [settled, partly] : [])].map(({ state }) => state)
   return (
     <RunningView
       name={name}
@@ -67,7 +67,8 @@ export function RunningView({
   const done = runs.find(hasDoneWork) ?? older
   // A new version may have another allowance.
   const allowance = done?.version === runs[0]?.version ? describeAllowances(done?.allowances, untilMs) : undefined
-  const result = last ? undefined : (done ?? runs.find(({ status }) => status === 'failed'))?.result
+  const failed = unknown === undefined ? runs.find(({ status }) => status === 'failed') : undefined
+  const result = last ? undefined : (done ?? failed)?.result
   const amount = last?.amount ?? (done?.status === 'settled' && result === undefined ? done.amount : undefined)
   return (
     <section aria-label={texts.label(name)} className="mt-1 flex min-h-11 flex-col gap-1.5">

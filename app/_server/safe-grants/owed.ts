@@ -1,5 +1,5 @@
 import { type Hex, parseUnits } from 'viem'
-import { readRowCost, shortfallOfItem, splitShortfall } from '@/engine/server'
+import { parseRowKey, readRowCost, shortfallOfItem, splitShortfall } from '@/engine/server'
 import { database } from '../database'
 
 /** With more open items than this, the total counts as unknown. */
@@ -39,6 +39,9 @@ export type Debts = NonNullable<Awaited<ReturnType<typeof readDebts>>>
 
 /** Returns the balance that covers all open items, in base units. Returns undefined unless each one needs a known amount of just this fund. */
 export function totalOwed({ items }: Debts, fund: Fund): bigint | undefined {
+  // A row that was sent again with other values has an item for each, but only one of them can be paid.
+  const ids = items.flatMap(({ key }) => (key && parseRowKey(key)?.key) ?? [])
+  if (new Set(ids).size < ids.length) return undefined
   let total = 0n
   for (const item of items) {
     const { chain, safe } = shortfallOfItem(item, null) ?? {}

@@ -14,7 +14,7 @@ const row =
   (runNumber, cost, missing = cost, total = cost) =>
   (safe) => ({
     ...{ deploymentId: 'd', runId: `r${runNumber}`, runNumber, chain: null, rowCause: 'funds', run: { kind: 'message', version: 1 } },
-    key: `safe/${chain}/${safe}/job/row/${pad('0x01')}`,
+    key: `safe/${chain}/${safe}/job/row/${pad(toHex(runNumber * 1000 + cost))}`,
     reason: `Item “1”: It needs ${cost}, and the Safe has 0 left. Not carried out: Send ${cost} ETH.`,
     remedy: shortfallRemedy(`${missing} ETH`, safe, { asset: zeroAddress, amount: `${total}` }),
   })
@@ -54,6 +54,11 @@ test.each([
   ['two messages and funds for one', [50, [payment(6, 50), payment(5, 50)]], 'short, 50 ETH'],
   ['two messages’ rows and funds for one', [60, [row(6, 50), row(5, 50)]], 'short, 40 ETH'],
   ['two rows of one list and funds for both', [100, [row(5, 40, 100, 100), row(5, 60, 100, 100)]], 'funded, 100 ETH'],
+  [
+    'one id with two amounts',
+    [60, [row(6, 60), (safe) => ({ ...row(5, 100)(safe), key: `${row(6, 60)(safe).key}/v` })]],
+    'holds 60 ETH, 60 ETH',
+  ],
   ['a row that may spend another asset too', [50, [row(5, 50)], twoAssets], 'holds 50 ETH, 50 ETH'],
   ['more items than are read', [5000, Array(1001).fill(row(5, 1))], 'holds 5000 ETH, 1 ETH'],
 ])('a Safe is only called funded if it covers all that is owed: %s', async (_, given, expected) => {
