@@ -23,6 +23,11 @@ export interface Added {
   runId: string
 }
 
+interface SignerKey {
+  seed: string
+  keyType?: 'ed25519' | 'ethereum'
+}
+
 const { owner, sender, accessToken, sealedSecret } = THROWAWAY
 
 /** An owner’s balance covers only ten deployments with the default stake. */
@@ -31,14 +36,14 @@ export const SMALL_COMMITTEE = ['--committee', '4']
 export const operatorFlags = ({ operator }: Running) => ['--operator', `${operator.name}=${operator.address}`]
 
 /** Runs a `phat` command that signs with the key of `seed`, and returns its JSON output. */
-export function phatAs({ release, url }: Running, { seed }: { seed: string }, args: string[]): Promise<string> {
+export function phatAs({ release, url }: Running, { seed, keyType = 'ed25519' }: SignerKey, args: string[]): Promise<string> {
   writeFileSync(path.join(release.workFolder, 'signer.key'), `0x${seed}\n`, { mode: 0o600 })
   const variables = { PHAT_URL: url, PHAT_TOKEN: accessToken, [`PHAT_SECRET_${sealedSecret.name}`]: sealedSecret.value }
-  return release.phat([...args, '--key-file', 'signer.key', '--key-type', 'ed25519', '--json'], variables)
+  return release.phat([...args, '--key-file', 'signer.key', '--key-type', keyType, '--json'], variables)
 }
 
 /** Deploys or upgrades a workflow, and returns the deployment’s id. */
-export async function deploy(running: Running, graph: object, flags: string[], signer: { seed: string } = owner): Promise<string> {
+export async function deploy(running: Running, graph: object, flags: string[], signer: SignerKey = owner): Promise<string> {
   writeFileSync(path.join(running.release.workFolder, 'workflow.json'), JSON.stringify(graph))
   return JSON.parse(await phatAs(running, signer, ['deploy', 'workflow.json', ...LOW_STAKE, ...flags])).deployment.id
 }

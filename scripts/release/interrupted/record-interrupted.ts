@@ -15,6 +15,7 @@ import { addAwaitedWrites } from './add-awaited-writes'
 import { addForm, addUnsentAlert } from './add-form'
 import { addSafePayments } from './add-safe-payments'
 import { addWaivers } from './add-waivers'
+import { addWalletOwner } from './add-wallet-owner'
 import { OUTSIDE_HOST, type Outside, serveOutside } from './outside.fixture'
 import { RECEIVERS, setReceiver } from './receivers'
 import { addSecondChain, declareUnpaid, reuseLostId, SECOND_CHAIN, SECOND_CHAIN_ID } from './second-chain'
@@ -71,6 +72,8 @@ async function signCallsAfterBackup(running: Running) {
 async function addWaitingWork(running: Running, outside: Outside, { recovered, unknown }: Record<'recovered' | 'unknown', { id: string }>) {
   const { client } = running
   await reuseLostId(running, unknown.id)
+  const wallet = await addWalletOwner(running)
+  await client.inviteOperators({ body: { owner: THROWAWAY.owner.key, chains: [LOCAL_CHAIN] } })
   await setReceiver(running, 'retry', 'reverts')
   const id = await deploy(running, orders('Orders with a waiting retry', RECEIVERS.retry), [...SMALL_COMMITTEE, ...SHORT_VALIDITY])
   await runWith(running, id, { id: '1' }, 'failed')
@@ -98,10 +101,11 @@ async function addWaitingWork(running: Running, outside: Outside, { recovered, u
     'evidence-pay-list.json': list.runId,
     'evidence-payday.json': payday.runId,
     'evidence-unpaid.json': unpaid.runId,
+    'evidence-wallet.json': wallet.runId,
   }
   const files: Files = {}
   for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
-  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, carried, list, payday, unpaid, evidence } }
+  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, carried, list, payday, unpaid, wallet, evidence } }
 }
 
 /** Moves a sum from simulated workers to the node, which continues it. */
