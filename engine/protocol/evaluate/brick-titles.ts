@@ -1,6 +1,5 @@
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
-import { groupBy } from '../agree/group-by'
 
 /** A reason names a brick by its id at the start of a sentence. Quoted text is matched too, so that it is skipped. */
 export const BRICK_ID = /“[^”]*”|(?<=^|\. )([^\s:]+): /g
@@ -21,8 +20,10 @@ export const withBrickTitles = (
  * @example nameBricks(steps, catalogue).get('select') // 'JSON select'
  */
 export function nameBricks(steps: readonly Pick<BundleStep, 'id' | 'brick' | 'version'>[], catalogue: Catalogue): Map<string, string> {
-  const byTitle = groupBy(steps, ({ brick, version }) => findBrick(catalogue, brick, version)?.title ?? brick)
-  return new Map([...byTitle].flatMap(([title, alike]) => alike.map(({ id }) => [id, alike.length > 1 ? `${title} (${id})` : title])))
+  const titled = steps.map(({ id, brick, version }) => ({ id, title: findBrick(catalogue, brick, version)?.title ?? brick }))
+  const counts = new Map<string, number>()
+  for (const { title } of titled) counts.set(title, (counts.get(title) ?? 0) + 1)
+  return new Map(titled.map(({ id, title }) => [id, counts.get(title) === 1 ? title : `${title} (${id})`]))
 }
 
 /** Replaces the ids that begin the sentences of a reason with the names from `nameBricks`. */
