@@ -8,6 +8,7 @@ test('a feed with a formula, drawn by mouse, writes what the formula gives', asy
   await startGuide(page)
   await page.getByRole('button', { name: /^At set times/ }).click()
   await answer(page, /^A price/)
+  await page.getByRole('button', { name: 'More settings' }).click()
   await page.getByRole('switch', { name: /^Demo market/ }).click()
   await add(page, 'Formula')
   await field(page, 'expression').locator('.cm-content').fill('value * 2')

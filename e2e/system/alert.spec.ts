@@ -19,6 +19,7 @@ test('an alert that was drawn by mouse fires once when a line is crossed', async
     await page.getByRole('button', { name: /^At an interval/ }).click()
     await field(page, 'everyMs').locator('input').first().fill('0.25')
     await answer(page, /^A price/)
+    await page.getByRole('button', { name: 'More settings' }).click()
     await page.getByRole('switch', { name: /^Demo market/ }).click()
     await answer(page, /^Their median/)
     await answer(page, /^It crossed a limit/)
