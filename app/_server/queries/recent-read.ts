@@ -3,7 +3,7 @@ import { createLruCache } from '@/engine/server'
 
 /** A page waits this long for such a read. A slower one still fills the cache for the page’s next poll. */
 const MAX_WAIT_MS = 1_500
-/** While a value is read again, one that expired at most this long ago stands in for it. */
+/** While a value is being refreshed, the cache serves the stale one if it expired at most this long ago. */
 const MAX_STALE_MS = 15_000
 
 interface Entry<T> {

@@ -75,16 +75,16 @@ describe('a shared pool', () => {
   test.each([
     [3, 2],
     [1, 1],
-  ])('of %i lends %i to transactions, and still serves a query', async (max, lent) => {
+  ])('of %i connections allows %i concurrent transactions, and still serves a query', async (max, transactions) => {
     const { pool, connect } = openPool(max)
     const [first] = Array.from({ length: 4 }, () => pool.connect())
     await vi.advanceTimersByTimeAsync(0)
-    expect(connect).toHaveBeenCalledTimes(lent)
+    expect(connect).toHaveBeenCalledTimes(transactions)
     pool.connect(() => {})
-    expect(connect).toHaveBeenCalledTimes(lent + 1)
+    expect(connect).toHaveBeenCalledTimes(transactions + 1)
     ;(await first).release()
     await vi.advanceTimersByTimeAsync(0)
-    expect(connect).toHaveBeenCalledTimes(lent + 2)
+    expect(connect).toHaveBeenCalledTimes(transactions + 2)
   })
 
   test('loses no slot to a connection that fails, or to a wait that times out', async () => {

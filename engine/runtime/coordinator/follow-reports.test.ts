@@ -36,7 +36,7 @@ test.each([
 })
 
 test.each([
-  ['that the fence has let go', 'calls_held', {}, ['run.reopened'], false],
+  ['whose calls are no longer held', 'calls_held', {}, ['run.reopened'], false],
   ['that the fence still holds', 'calls_held', { hold: 'calls_held' }, [], true],
   ['that turns out to be a repeat', 'calls_held', { hold: 'call_repeats' }, ['run.reopened'], false],
   ['that was held as a repeat', 'call_repeats', { stateUse: 'reserved' }, [], false],
