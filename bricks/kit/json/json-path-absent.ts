@@ -60,15 +60,29 @@ const passesWhatever = (item: JSONValue, names: readonly string[], filter: Filte
     readsRoot(test) || names.some((name) => readsField(test, name)) ? undefined : resultFor(item, test, filter),
   ) === true
 
+/** An inner filter may be analysed for both goals, which would double the work with each level of nesting. */
+const caches = { passing: new WeakMap<Filter, Found[]>(), rejecting: new WeakMap<Filter, Found[]>() }
+
 /** Returns the fields whose absence helps a filter to give the result `goal`. That is false for the inner filter of `!@.flags[?…]`. */
 function fieldsOf(filter: Filter, goal: boolean, path: string): Found[] {
+  const cache = goal ? caches.passing : caches.rejecting
+  const fields = cache.get(filter) ?? findFields(filter, goal, path)
+  cache.set(filter, fields)
+  return fields
+}
+
+function findFields(filter: Filter, goal: boolean, path: string): Found[] {
   const top = filter.expression.expression
   const tests = testsIn(top, goal).map((each) => ({ ...each, ifAbsent: resultWithout(each.test, filter) }))
   const suspects = tests.flatMap(({ test, wanted, ifAbsent }) =>
     ifAbsent === !wanted ? [] : queriesIn(test).map((query) => ({ query, name: nameOf(query), isBare: query === test })),
   )
   const own = suspects.flatMap(({ query, name }): Found[] => {
-    if (name === '' || decide(top, (test) => (readsField(test, name) ? resultWithout(test, filter) : undefined)) === !goal) return []
+    if (name === '') return []
+    const innerName = innerNameOf(query)
+    const inner = innerName === undefined ? [] : [{ name: innerName, isWanted: false }]
+    // A filter that requires `flags` still passes an item without `flags[*].cancelled`.
+    if (decide(top, (test) => (readsField(test, name) ? resultWithout(test, filter) : undefined)) === !goal) return inner
     const keys = keysOf(query)
     const isWanted = suspects.some((other) => other.name === name && other.isBare && other.query.path.singularQuery())
     // `&&` binds tighter than `||`, and an alternative may be meant for the items without the field.
@@ -79,8 +93,7 @@ function fieldsOf(filter: Filter, goal: boolean, path: string): Found[] {
       ...(keys.length > 0 && { keys }),
       ...(canRequire && { stricter: `${path.slice(0, start)}${query.toString()} && ${path.slice(start).trimStart()}` }),
     }
-    const inner = innerNameOf(query)
-    return inner === undefined ? [field] : [field, { name: inner, isWanted: false }]
+    return [field, ...inner]
   })
   const nested = tests.flatMap(({ test, wanted, ifAbsent }) => {
     // If a test is satisfied by a query that finds nothing, an inner filter helps by rejecting. Otherwise it helps by passing.

@@ -46,6 +46,9 @@ it.each([
   ['!@.flags[*].cancelled', ['flags', 'flags[*].cancelled']],
   ['count(@.flags..cancelled) == 0', ['flags', 'flags[*].cancelled']],
   ['@.flags[*].approved', []],
+  ['@.flags && !@.flags[*].cancelled', ['flags[*].cancelled']],
+  ['@.flags[*].approved && !@.flags[*].cancelled', ['flags[*].cancelled']],
+  ['@.invoice.id && !@.invoice..cancelled', ['invoice[*].cancelled']],
   ['@.approvals[?@.status != "rejected"]', ['approvals[*].status']],
   ['@.steps[?!@.votes[?@.is == "no"]]', ['steps[*].votes', 'steps[*].votes[*].is']],
   ['@.approvals[?@.status == "given"]', []],
@@ -93,3 +96,8 @@ it('warns of a nested filter’s field, which a run does not check, even if its 
 
 it('still warns of an unchecked field whose parent is optional', () =>
   expect(warningsOf('$[?@.invoice.status != "void"]', { isScripted: true, pay: { optionalFields: ['invoice'] } })).toHaveLength(1))
+
+it('analyses deeply nested filters without doubling the work for each level', () => {
+  const filter = `${'@.a==value(@.b[?'.repeat(40)}@.c${'])'.repeat(40)}`
+  expect(compilePath(`$[?${filter}]`).absentFields()).toContainEqual(expect.objectContaining({ name: `${'b[*].'.repeat(39)}a` }))
+})
