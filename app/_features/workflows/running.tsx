@@ -67,8 +67,9 @@ export function RunningView({
   const done = runs.find(hasDoneWork) ?? older
   // A new version may have another allowance.
   const allowance = done?.version === runs[0]?.version ? describeAllowances(done?.allowances, untilMs) : undefined
-  const failed = unknown === undefined ? runs.find(({ status }) => status === 'failed') : undefined
-  const result = last ? undefined : (done ?? failed)?.result
+  // A payment that waits for finality replaces the failure before it.
+  const attempt = unknown === undefined ? runs.find(({ status }) => status === 'failed' || status === 'settling') : undefined
+  const result = last ? undefined : (done ?? attempt)?.result
   const amount = last?.amount ?? (done?.status === 'settled' && result === undefined ? done.amount : undefined)
   return (
     <section aria-label={texts.label(name)} className="mt-1 flex min-h-11 flex-col gap-1.5">
