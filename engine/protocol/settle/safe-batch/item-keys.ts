@@ -69,6 +69,12 @@ export function parseRowKey(itemKey: string): { key: Hex; variant: string | unde
   return isHash(key) ? { key, variant } : undefined
 }
 
+/** Whether two open items may stand for one id, which can be paid only once. A report’s key does not always reveal its ids. */
+export function mayShareId(itemKeys: readonly string[]): boolean {
+  const ids = itemKeys.flatMap((key) => parseRowKey(key)?.key ?? [])
+  return new Set(ids).size < ids.length || (itemKeys.length > 1 && itemKeys.some((key) => key.includes('/items/')))
+}
+
 /**
  * Returns the key of the item for a list that could not be encoded, and those of such items in `openKeys` that a run with this list
  * replaces. `listed` has undefined for an item without a valid id. With `needsOwner`, only another failure replaces the item.
