@@ -70,7 +70,6 @@ const inEngine = (names) => `^engine/(${names.join('|')})/`
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    { name: 'no-cycle', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'brick-imports-only-kit',
       comment: 'A brick imports its own folder, the kit and pure libraries.',
@@ -260,6 +259,8 @@ module.exports = {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '^(\\.next|\\.phat|\\.cache|prisma/client/internal|e2e/solidity/project)/' },
     tsPreCompilationDeps: true,
+    // scripts/checks/import-cycles.mjs finds the cycles.
+    skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'require', 'node', 'default', 'types'] },
   },

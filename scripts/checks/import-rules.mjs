@@ -1,8 +1,8 @@
-// Checks the import rules of .dependency-cruiser.cjs, and that there are no cycles between folders.
+// Checks the import rules of .dependency-cruiser.cjs, and that there are no cycles between files or folders.
 // It also fails when too few modules were seen: a dependency-cruiser that cannot parse TypeScript reports no violations.
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
-import { findFolderCycles } from './folder-cycles.mjs'
+import { findFileCycles, findFolderCycles } from './import-cycles.mjs'
 
 const MODULE_FLOOR = 300
 /** The subfolders of each of these may not import each other in a cycle. */
@@ -36,10 +36,9 @@ export function findFaults(root, paths = CHECKED_PATHS, floor = MODULE_FLOOR) {
   const { summary, modules } = JSON.parse(stdout)
   const own = modules.filter((/** @type {{ source: string }} */ { source }) => /^(bricks|engine|app|e2e)\//.test(source)).length
   const faults = summary.violations.map(
-    (/** @type {{ rule: { name: string }, from: string, to: string, cycle?: { name: string }[] }} */ { rule, from, to, cycle }) =>
-      `${rule.name}: ${from} → ${cycle === undefined ? to : cycle.map(({ name }) => name).join(' → ')}`,
+    (/** @type {{ rule: { name: string }, from: string, to: string }} */ { rule, from, to }) => `${rule.name}: ${from} → ${to}`,
   )
-  faults.push(...ACYCLIC_FOLDERS.flatMap((parent) => findFolderCycles(modules, parent)))
+  faults.push(...findFileCycles(modules), ...ACYCLIC_FOLDERS.flatMap((parent) => findFolderCycles(modules, parent)))
   if (own < floor) faults.push(`Only ${own} modules were seen, fewer than ${floor}: the rules were not really checked.`)
   return faults
 }
