@@ -1,6 +1,17 @@
+import type * as z from 'zod'
+import type { Brick } from '../../../bricks/kit'
 import { type Catalogue, findBrick } from '../compile/catalogue'
 import type { Bundle } from './bundle'
 import { findUnknownPart, UnknownPart } from './unknown-parts'
+
+/** A node checks the bundle of every task, and zod compiles each new schema on its first use. */
+const strictSchemas = new WeakMap<Brick, z.ZodType>()
+
+function strictConfigOf(brick: Brick): z.ZodType {
+  const schema = strictSchemas.get(brick) ?? brick.config.strict()
+  strictSchemas.set(brick, schema)
+  return schema
+}
 
 /**
  * Refuses a bundle with a brick version or a setting that the catalogue lacks. A node would ignore a setting that the owner signed for, and
@@ -11,7 +22,7 @@ export function assertKnownBricks({ content }: Bundle, catalogue: Catalogue, sub
     const brick = findBrick(catalogue, id, version)
     const name = `version ${version} of the brick “${id}”`
     if (!brick) throw new UnknownPart(name, subject)
-    const part = findUnknownPart(brick.config.strict().safeParse(config).error?.issues ?? [], config)
+    const part = findUnknownPart(strictConfigOf(brick).safeParse(config).error?.issues ?? [], config)
     if (part) throw new UnknownPart(`${part} in ${name}`, subject)
   }
 }
