@@ -26,13 +26,17 @@ function sweep() {
   }
 }
 
-/** Builds the programs that tests start, and starts one Postgres for the whole run. Test processes find it in PHAT_TEST_DATABASE_URL. */
-export default async function setup() {
+/**
+ * Builds the programs that tests start, and starts one Postgres for the whole run. Test processes find it in PHAT_TEST_DATABASE_URL.
+ * @param {import('vitest/node').TestProject} project
+ */
+export default async function setup({ name }) {
+  const isFast = name.split('+').every((kind) => kind === 'unit' || kind === 'integration')
+  await Promise.all([providePrograms(root), isFast || provideTestPrograms(root)])
   // Vitest calls this once for each project, and the projects of a run share the server.
   if (process.env.PHAT_TEST_SETUP_PID === String(process.pid)) return undefined
   process.env.PHAT_TEST_SETUP_PID = String(process.pid)
   sweep()
-  await Promise.all([providePrograms(root), provideTestPrograms(root)])
   const dir = path.join(parent, `${TEST_FOLDER_PREFIX}${process.pid}`)
   mkdirSync(dir, { mode: 0o711 })
   const settings = { fsync: 'off', synchronous_commit: 'off', full_page_writes: 'off' }

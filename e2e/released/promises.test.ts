@@ -4,19 +4,12 @@ import path from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openApi } from '@/app/_server/routing/openapi'
 import { bricks } from '@/bricks'
+import type { Brick } from '@/bricks/kit'
 import { readMigrations } from '@/engine/adapters/prisma/schema/migrate'
 import { COMMANDS, main } from '@/engine/cli/main'
-import {
-  type BrickDescription,
-  catalogueOf,
-  compile,
-  describeBrick,
-  findBrick,
-  findBrickToRun,
-  makeBundle,
-  parseGraph,
-} from '@/engine/core'
+import { type BrickDescription, catalogueOf, describeBrick, findBrick, findBrickToRun } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
+import { expectReleasedBundleIds } from './bundle-ids.fixture'
 import { readReleased, releases } from './releases.fixture'
 
 interface Operation {
@@ -32,6 +25,17 @@ interface Api {
 const catalogue = catalogueOf(bricks)
 const plain = <T>(value: unknown): T => JSON.parse(JSON.stringify(value))
 
+const descriptions = new Map<Brick, BrickDescription>()
+
+/** Most bricks are in several releases, and each is described once. */
+function descriptionOf(brick: Brick): BrickDescription {
+  const description = descriptions.get(brick) ?? plain<BrickDescription>(describeBrick(brick))
+  descriptions.set(brick, description)
+  return description
+}
+
+const currentApi = plain<Api>(openApi())
+
 /** Whether the command line refuses a call. Most flags are in several releases, and each is tried once. */
 const isRefused = new Map<string, boolean>()
 
@@ -40,19 +44,10 @@ await Promise.all(Object.values(COMMANDS).map(({ load }) => load()))
 
 afterEach(() => vi.restoreAllMocks())
 
-describe.each(releases)('who built on release $commit', ({ folder }) => {
-  test('finds the bundle ids of unchanged graphs', () => {
-    const ids = readReleased<Record<string, string>>(folder, 'bundle-ids.json')
-    const graphs = readReleased<Record<string, unknown>>(folder, 'graphs.json')
-    const now = Object.entries(graphs).map(([file, json]) => {
-      const parsed = parseGraph(json)
-      if (!parsed.ok) return [file, parsed.diagnostics[0]?.message]
-      const { compiled, diagnostics } = compile(parsed.graph, catalogue)
-      return [file, compiled ? makeBundle(compiled).id : diagnostics.find(({ severity }) => severity === 'error')?.message]
-    })
-    expect(Object.fromEntries(now)).toEqual(ids)
-  })
+// bundle-ids.slow.test.ts checks the earlier releases.
+test.each(releases.slice(-1))('the graphs of release $commit keep their bundle ids', ({ folder }) => expectReleasedBundleIds(folder))
 
+describe.each(releases)('who built on release $commit', ({ folder }) => {
   test('finds the migrations that its database applied, unchanged even in their comments', async () => {
     const migrations = await readMigrations(path.resolve(import.meta.dirname, '../../prisma/migrations'))
     const checksums = migrations.map(({ name, sql }) => [name, createHash('sha256').update(sql).digest('hex')])
@@ -61,15 +56,14 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
 
   test('calls the API as before: operations, parameters, bodies, fields of replies', () => {
     const old = readReleased<Api>(folder, 'openapi.json')
-    const now = plain<Api>(openApi())
     const broken = Object.entries(old.paths).flatMap(([address, methods]) =>
       Object.entries(methods).flatMap(([method, operation]) => {
-        const same = now.paths[address]?.[method]
+        const same = currentApi.paths[address]?.[method]
         return (same ? differences(operation, same) : ['is gone']).map((what) => `${method.toUpperCase()} ${address}: ${what}`)
       }),
     )
     const shared = Object.entries(old.components.schemas).flatMap(([name, schema]) =>
-      refusedInRequest(schema, now.components.schemas[name] ?? { type: 'none' }, name),
+      refusedInRequest(schema, currentApi.components.schemas[name] ?? { type: 'none' }, name),
     )
     expect([...broken, ...shared]).toEqual([])
   })
@@ -108,9 +102,7 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
       .flatMap((file) => readReleased<BrickDescription[]>(folder, file))
       .flatMap((old) => {
         const brick = findBrick(catalogue, old.id, old.version)
-        const changes = brick
-          ? changesOf(old, plain<BrickDescription>(describeBrick(brick)))
-          : ['is gone; keep it under “earlier” of the newest']
+        const changes = brick ? changesOf(old, descriptionOf(brick)) : ['is gone; keep it under “earlier” of the newest']
         return changes.map((what) => `${old.id}@${old.version} ${what}`)
       })
     expect(broken).toEqual([])
@@ -119,7 +111,7 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
 
 test('a bare brick id has the ports, settings and defaults that it had in ea396256', () => {
   const promised = readReleased<BrickDescription[]>(path.join(import.meta.dirname, 'ea396256'), 'bricks.json')
-  const newest = (id: string) => plain<BrickDescription>(describeBrick(findBrickToRun(catalogue, id, 'brick_unknown', {})))
+  const newest = (id: string) => descriptionOf(findBrickToRun(catalogue, id, 'brick_unknown', {}))
   expect(promised.flatMap((old) => changesOf(old, newest(old.id)).map((what) => `${old.id} ${what}`))).toEqual([
     // These two are examples. A call that relies on one runs version 3, which still has them.
     'evm-read has another default for function',

@@ -47,8 +47,15 @@ interface Upgrade extends Partial<Pick<ConsequenceFacts, 'graph' | 'stress' | 'r
   warnings?: NonNullable<ConsequenceFacts['quote']>['warnings']
 }
 
+const contents = new WeakMap()
+
+function compileOnce(graph: Graph) {
+  if (!contents.has(graph)) contents.set(graph, contentOf(graph))
+  return contents.get(graph)
+}
+
 function listOf({ graph = demo, was = demo, running = terms, form, feeds = feedBecomes(feed), warnings = [], ...checks }: Upgrade) {
-  const [content, runningContent] = [contentOf(graph), contentOf(was)]
+  const [content, runningContent] = [compileOnce(graph), compileOnce(was)]
   if (!content || !runningContent) throw new Error('A graph of the test does not compile.')
   const change = { bundleId: '', same: false, permissions: [], feeds, terms: running }
   return listConsequences({
@@ -60,10 +67,10 @@ function listOf({ graph = demo, was = demo, running = terms, form, feeds = feedB
   })
 }
 
+const keysOfUnchanged = (was: Graph) => listOf({ was, graph: was }).map(consequenceKey)
+
 /** Leaves out what the running version is warned of too. */
-function listAdded(upgrade: Upgrade) {
-  const { was = demo } = upgrade
-  const known = listOf({ was, graph: was }).map(consequenceKey)
+function listAdded(upgrade: Upgrade, known = keysOfUnchanged(upgrade.was ?? demo)) {
   return listOf(upgrade).filter((consequence) => !known.includes(consequenceKey(consequence)))
 }
 
@@ -245,13 +252,14 @@ it.each(Object.entries({ demo, keeper: templateOf('upkeep'), alarm, payout, aler
   (_name, was) => {
     // The quote reports the settings of a feed.
     const steps = contentOf(was)?.plan.steps.filter(({ brick }) => brick !== 'feed-write') ?? []
+    const known = keysOfUnchanged(was)
     const results = steps.flatMap((step) => {
       const { properties } = optionsSchema.parse(z.toJSONSchema(brickOf(step)?.config, { io: 'input', unrepresentable: 'any' }))
       return Object.entries(z.record(z.string(), z.json()).parse(step.config)).flatMap(([key, value]) =>
         variantsOf(value, properties[key]?.enum).flatMap(([direction, other]) => {
           const graph = withSettings(step.id, { [key]: other }, was)
-          if (!isInUse(step, key) || !contentOf(graph)) return []
-          const count = listAdded({ was, graph, feeds: [] }).length
+          if (!isInUse(step, key) || !compileOnce(graph)) return []
+          const count = listAdded({ was, graph, feeds: [] }, known).length
           const isHarmless = HARMLESS.includes(`${key} *`) || HARMLESS.includes(`${key} ${direction}`)
           return { change: `${step.id}: ${key} ${JSON.stringify(other)}`, count, expected: isHarmless ? 0 : 1 }
         }),
