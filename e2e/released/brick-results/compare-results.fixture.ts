@@ -1,3 +1,4 @@
+import { expect } from 'vitest'
 import { bricks } from '../../../bricks'
 import { type Brick, Fault, parseLossless, parseType, refuseValue, withRulesOf } from '../../../bricks/kit'
 import { script } from '../../../engine/workflow/sandbox'
@@ -11,7 +12,7 @@ interface DigestSet {
   digests: Digests
 }
 
-export const ADD_INPUTS = 'node scripts/release/record-brick-results/add-inputs.mjs'
+const ADD_INPUTS = 'node scripts/release/record-brick-results/add-inputs.mjs'
 const store = openStore()
 export const allSets: DigestSet[] = store.listSets().map((name) => ({ name, digests: store.readDigests(name) }))
 export const versions = allVersions(bricks).map((brick) => [versionKey(brick), brick] as const)
@@ -49,4 +50,12 @@ export async function describeChanges(plain: Brick, sets: readonly DigestSet[]):
     )
   }
   return descriptions
+}
+
+/** Expects a brick version to give the results of every release that has today’s rules. */
+export async function expectRecordedResults(key: string, brick: Brick): Promise<void> {
+  const sets = allSets.filter(({ name }) => !hasOwnRules(name))
+  if (!sets.some(({ digests }) => key in digests)) expect.fail(`${key} has no recorded results. Run: ${ADD_INPUTS} ${brick.id}`)
+  const changes = await describeChanges(brick, sets)
+  if (changes.length > 0) expect.fail(changes.join('\n\n'))
 }
