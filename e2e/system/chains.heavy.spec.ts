@@ -170,7 +170,7 @@ test('chains behind public nodes are added on the page and funded as it says, an
     await fundLocal(legacy.anvil.url, relayer, 0n)
     await runNow(page)
     await expect(notice).toContainText(/The relayer has 0 .*on Legacy chain, which is too little/)
-    await expect(notice).toContainText(`to the relayer ${relayer} on Legacy chain`)
+    await expect(notice).toContainText(`to the relayer ${relayer.toLowerCase()} on Legacy chain`)
     await fundLocal(legacy.anvil.url, relayer, parseEther(/Send ([\d.]+)/.exec(await notice.innerText())?.[1] ?? ''))
   })
 

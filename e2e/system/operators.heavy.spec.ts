@@ -121,7 +121,6 @@ test('a feed changes over to four operators, replaces one from the pool and outl
     await page.goto(`/w/${workflow}`)
     await page.getByRole('button', { name: 'Deploy', exact: true }).click()
     await sheet.getByRole('button', { name: 'Connect wallet' }).click()
-    await sheet.getByText('Operators and delay').click()
     await expect(sheet.getByRole('radio', { name: 'Simulated workers' })).toBeChecked()
     await sheet.getByRole('heading', { name: 'Advanced' }).click()
     await sheet.getByRole('textbox', { name: /^Controller on/ }).fill(CONTROLLER)
