@@ -3,7 +3,7 @@ import type { Json } from './json'
 import {
   decide,
   filtersIn,
-  innerNameOf,
+  innerNamesOf,
   keysOf,
   nameOf,
   queriesIn,
@@ -77,12 +77,15 @@ function findFields(filter: Filter, goal: boolean, path: string): Found[] {
   const suspects = tests.flatMap(({ test, wanted, ifAbsent }) =>
     ifAbsent === !wanted ? [] : queriesIn(test).map((query) => ({ query, name: nameOf(query), isBare: query === test })),
   )
+  const requires = (reads: (test: Expression) => boolean) =>
+    decide(top, (test) => (reads(test) ? resultWithout(test, filter) : undefined)) === !goal
   const own = suspects.flatMap(({ query, name }): Found[] => {
     if (name === '') return []
-    const innerName = innerNameOf(query)
-    const inner = innerName === undefined ? [] : [{ name: innerName, isWanted: false }]
+    const innerNames = innerNamesOf(query)
+    const isInnerRequired = innerNames.length === 1 && requires((test) => queriesIn(test).some((other) => `${other}` === `${query}`))
+    const inner = isInnerRequired ? [] : innerNames.map((innerName) => ({ name: innerName, isWanted: false }))
     // A filter that requires `flags` still passes an item without `flags[*].cancelled`.
-    if (decide(top, (test) => (readsField(test, name) ? resultWithout(test, filter) : undefined)) === !goal) return inner
+    if (requires((test) => readsField(test, name))) return inner
     const keys = keysOf(query)
     const isWanted = suspects.some((other) => other.name === name && other.isBare && other.query.path.singularQuery())
     // `&&` binds tighter than `||`, and an alternative may be meant for the items without the field.
@@ -100,7 +103,11 @@ function findFields(filter: Filter, goal: boolean, path: string): Found[] {
     const goals = ifAbsent === undefined ? [true, false] : [ifAbsent !== wanted]
     return queriesIn(test).flatMap((query) => goals.flatMap((inner) => nestedFieldsOf(query, inner, path)))
   })
-  return [...own, ...nested].filter(({ name }, at, all) => all.findIndex((other) => other.name === name) === at)
+  // Of two fields with one name, a run can check only the one with keys.
+  const checked = new Set(own.flatMap(({ name, keys }) => (keys ? name : [])))
+  return [...own, ...nested]
+    .filter(({ name, keys }) => keys || !checked.has(name))
+    .filter(({ name }, at, all) => all.findIndex((other) => other.name === name) === at)
 }
 
 function nestedFieldsOf(query: Query, goal: boolean, path: string): Found[] {

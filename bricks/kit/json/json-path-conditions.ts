@@ -65,12 +65,12 @@ export function keysOf(query: Query): (string | number)[] {
   return keys
 }
 
-/** Returns the name of a field that a query reads beyond its leading keys, such as `flags[*].cancelled`. No run can check for it. */
-export function innerNameOf(query: Query): string | undefined {
+/** Returns the last fields that a query names beyond its leading keys, such as `flags[*].cancelled`. No run can check for them. */
+export function innerNamesOf(query: Query): string[] {
   const { length } = keysOf(query)
-  const { segments } = query.path
-  const last = segments.at(-1)?.selectors[0]
-  return length > 0 && segments.length > length && last instanceof NameSelector ? `${nameOf(query)}[*].${last.name}` : undefined
+  if (length === 0) return []
+  const named = query.path.segments.slice(length).map(({ selectors }) => selectors.filter((each) => each instanceof NameSelector))
+  return (named.findLast((names) => names.length > 0) ?? []).map(({ name }) => `${nameOf(query)}[*].${name}`)
 }
 
 /** The item itself has no name, and is never absent. */
