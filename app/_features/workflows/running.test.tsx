@@ -35,6 +35,7 @@ it('does not claim that there is no value before it has loaded, and says that a 
 it('stops saying that nothing was paid once a later run is paying', () => {
   const failed = { ...run(1, 'failed', '5'), result: 'Nothing was paid' }
   expect(show(undefined, { ...run(2, 'settling', '5'), result: 'Paying 5 ETH' }, failed)).toContain('>Paying 5 ETH<')
+  expect(show(undefined, run(2, 'settling', '5'), failed)).toContain('>Nothing was paid<')
 })
 
 it('shows a payment’s allowance until it refills or the version changes, also after many skipped runs', () => {

@@ -68,7 +68,8 @@ export function RunningView({
   // A new version may have another allowance.
   const allowance = done?.version === runs[0]?.version ? describeAllowances(done?.allowances, untilMs) : undefined
   // A payment that waits for finality replaces the failure before it.
-  const attempt = unknown === undefined ? runs.find(({ status }) => status === 'failed' || status === 'settling') : undefined
+  const attempt =
+    unknown === undefined ? runs.find((run) => run.status === 'failed' || (run.status === 'settling' && run.result)) : undefined
   const result = last ? undefined : (done ?? attempt)?.result
   const amount = last?.amount ?? (done?.status === 'settled' && result === undefined ? done.amount : undefined)
   return (
