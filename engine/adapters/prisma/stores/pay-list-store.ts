@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { RunRecord } from '../../../interfaces'
+import { SHORTFALL_PREFIX } from '../../../protocol/settle/safe-batch/shortfall'
 import type { Database } from '../client'
 
 /** The items of rows have slots from this one to 799,999, which no report has. `set_open_items` leaves them alone. */
@@ -27,6 +28,8 @@ export interface PayListStore {
     atMs: number,
     paying: readonly string[],
   ): Promise<void>
+  /** Gives this remedy to the open items among `keys` that ask for a Safe’s funds, unless a later run has opened them. */
+  replaceShortfalls(run: RowRun, keys: readonly string[], remedy: string): Promise<void>
   /** Whether `claimRowReports` would return an item now. */
   hasRowReports(run: RowRun, prefix: string): Promise<boolean>
   /**
@@ -103,6 +106,11 @@ export function createPayListStore(db: Database): PayListStore {
             ${deploymentId}, ${number}::int, 'call', key, cause, reason, remedy, ${atMs}::bigint
           from held where not exists (select from open_item o where o.deployment_id = ${deploymentId} and o.closed_ms is null and o.key = held.key)`,
       ])
+    },
+    async replaceShortfalls({ deploymentId, number }, keys, remedy) {
+      await db.$executeRaw`update open_item set remedy = ${remedy}
+        where deployment_id = ${deploymentId} and closed_ms is null and key = any(${keys}::text[])
+          and run_number < ${number}::int and starts_with(remedy, ${SHORTFALL_PREFIX})`
     },
   }
 }

@@ -11,10 +11,12 @@ interface NeededBalance {
   amount: string
 }
 
+export const SHORTFALL_PREFIX = 'The Safe needs '
+
 /** The remedy for payments that a Safe cannot cover. `amount` has its unit, as in “0.2 ETH”. */
 export function shortfallRemedy(amount: string, safe: Hex, needed?: NeededBalance): string {
   const asset = needed?.asset === zeroAddress ? 'the chain’s coin' : `the token ${needed?.asset}`
-  return `The Safe needs ${amount} more. Send that to ${safe}.${needed ? ` It must hold ${needed.amount} of ${asset}.` : ''}`
+  return `${SHORTFALL_PREFIX}${amount} more. Send that to ${safe}.${needed ? ` It must hold ${needed.amount} of ${asset}.` : ''}`
 }
 
 const NEEDED = /^ It must hold (\d+(?:\.\d+)?) of (?:the chain’s coin|the token (0x[0-9a-f]{40}))\./

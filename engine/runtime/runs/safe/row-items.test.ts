@@ -45,13 +45,15 @@ test.each([
   ['is paid in a block that is not final', { record: { ...record, isFinal: false } }, ['paying']],
   ['is due', { due: [small] }, ['paying']],
   ['is due with other calls than its item has', { due: [small], variant: hashCalls(large.calls) }, []],
-  ['has left the list unpaid', {}, []],
+  ['has left the list unpaid', {}, ['dropped']],
+  ['is on its way in another run', { sent: [small] }, []],
+  ['a message has opened', { variant: hashCalls(small.calls) }, []],
   ['is held again', { held: [small] }, ['opened']],
   ['is marked as done', { record: { ...record, callsHash: '0x00' }, variant: hashCalls(large.calls) }, ['closed']],
   ['had changed, and is listed as it was paid', { record, variant: 'changed', paid: [small] }, ['closed']],
   ['had changed, and has left the list', { record, variant: 'changed' }, []],
   ['has changed again', { record, variant: 'changed', held: [large] }, ['opened']],
-])('the item of a polled row that %s', async (_, { record, variant, due = [], paid = [], held = [] }, expected) => {
+])('the item of a polled row that %s', async (_, { record, variant, due = [], paid = [], held = [], sent = [] }, expected) => {
   const key = keyOf(variant)
   let changes = []
   function saveRowItems(_run, items, closed, _nowMs, paying) {
@@ -60,8 +62,10 @@ test.each([
       ...(closed.length > 0 ? ['closed'] : paying.map(() => 'paying')),
     ]
   }
-  const job = { run: {}, account, list: { describe: () => 'Send' }, openKeys: [key], isUnique: false }
-  await storeRowItems({ store: { saveRowItems }, clock: { nowMs: () => 0 } }, job, {
+  const replaceShortfalls = (_run, keys) => changes.push(...keys.map(() => 'dropped'))
+  const list = { describe: () => 'Send', rows: [...due, ...paid, ...held, ...sent] }
+  const job = { run: {}, account, list, openKeys: [key], isUnique: false }
+  await storeRowItems({ store: { saveRowItems, replaceShortfalls }, clock: { nowMs: () => 0 } }, job, {
     due,
     paid,
     held,

@@ -14,6 +14,9 @@ import type { RowSelection } from './select-rows'
 /** Marks the item of a paid id that a polled source now lists with other calls. It is one item, however often those change. */
 const CHANGED = 'changed'
 
+const DROPPED_REMEDY =
+  'The list dropped this row while the Safe lacked the funds, and only a run that finds it in the list pays it. Dismiss this item if the row is no longer owed.'
+
 /** Opens one item for each held row that has none, and closes the items of the rows that final blocks show as paid. */
 export async function storeRowItems(
   { store, clock }: RuntimeDeps,
@@ -63,6 +66,19 @@ export async function storeRowItems(
   // A run that has reports replaces earlier ones only when it ends.
   if (due.length === 0) closed.push(...coveredBatchKeys(jobKey, [...paid, ...held], openKeys))
   if (items.length + closed.length + paying.length > 0) await store.saveRowItems(run, items, closed, clock.nowMs(), paying)
+  const dropped = droppedKeys(job, records)
+  if (dropped.length > 0) await store.replaceShortfalls(run, dropped, DROPPED_REMEDY)
+}
+
+/** Returns the items of the unpaid rows that a polled list no longer has. No run pays them, so they must not ask for funds. */
+function droppedKeys({ list, openKeys, isUnique }: ListJob, records: RowSelection['records']): string[] {
+  if (isUnique) return []
+  const listed = new Set(list.rows.map(({ key }) => key))
+  return openKeys.filter((key) => {
+    const row = parseRowKey(key)
+    // The item of a message’s row has a variant, and waits for another message.
+    return row && row.variant === undefined && !listed.has(row.key) && !records.has(row.key)
+  })
 }
 
 function closingAdvice({ account, isUnique }: ListJob, { id, key, calls, refusal }: HeldRow, isUsed: boolean): string {

@@ -61,6 +61,12 @@ test.each([
   const [item] = await payments.query('select key, chain, remedy from open_item where run_id = $1', [run.id])
   expect(shortfallOfItem(item, run.kind)).toEqual({ amount: '0.4 ETH', safe: job.account.safe, chain: CHAIN, isPolled: true })
 
+  const askingForFunds = async () => (await job.openItems()).filter(({ remedy }) => remedy.startsWith('The Safe needs')).length
+  await job.run({})
+  expect([(await job.openItems()).length, await askingForFunds()]).toEqual([2, 0])
+  await job.run(amounts)
+  expect([await askingForFunds(), messages.length]).toEqual([2, 1])
+
   await job.fund('0.5')
   const { events } = await job.run({ ...amounts, 3: '0.2' })
   const review = events.findLast(({ type }) => type === 'settlement.reviewed')
