@@ -13,7 +13,7 @@ import {
   testsIn,
 } from './json-path-conditions'
 
-const { InfixExpression, RelativeQuery } = jsonpath.expressions
+const { FunctionExtension, InfixExpression, RelativeQuery } = jsonpath.expressions
 
 type Filter = jsonpath.selectors.FilterSelector
 type Expression = jsonpath.expressions.FilterExpression
@@ -122,6 +122,10 @@ function nestedFieldsOf(query: Query, goal: boolean, path: string): Found[] {
 /** Returns the result of a test if one of its fields is absent, or undefined if that depends on its other field. */
 function resultWithout(test: Expression, filter: Filter): boolean | undefined {
   const withoutAny = resultFor({}, test, filter)
-  const withoutOne = test instanceof InfixExpression && test.operator === '!='
-  return queriesIn(test).length === 1 || withoutAny === withoutOne ? withoutAny : undefined
+  if (queriesIn(test).length === 1) return withoutAny
+  const isComparison = test instanceof InfixExpression
+  // The count of an absent field is 0, which compares as any other number does.
+  if (isComparison && [test.left, test.right].some((side) => side instanceof FunctionExtension && side.name === 'count')) return undefined
+  const withoutOne = isComparison && test.operator === '!='
+  return withoutAny === withoutOne ? withoutAny : undefined
 }

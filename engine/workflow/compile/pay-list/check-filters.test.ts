@@ -51,6 +51,7 @@ it.each([
   ['@.flags && !@.flags[*]["cancelled","void"]', ['flags[*].cancelled', 'flags[*].void']],
   ['@.flags[*].status && value(@.flags[*].status) != "cancelled"', []],
   ['@.flags[*].approval.id && !@.flags[*].hold.id', ['flags[*].id']],
+  ['@.flags && count(@.flags[*].cancelled) < count(@.flags[*])', ['flags[*].cancelled']],
   ['@.flags[*].approved && !@.flags[*].cancelled', ['flags[*].cancelled']],
   ['@.invoice.id && !@.invoice..cancelled', ['invoice[*].cancelled']],
   ['@.approvals[?@.status != "rejected"]', ['approvals[*].status']],
