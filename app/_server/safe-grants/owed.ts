@@ -19,7 +19,16 @@ export async function readDebts(deploymentId: string) {
   const db = database()
   const items = await db.openItem.findMany({
     where: { deploymentId, closedMs: null },
-    select: { runId: true, runNumber: true, key: true, chain: true, rowCause: true, reason: true, remedy: true },
+    select: {
+      runId: true,
+      runNumber: true,
+      key: true,
+      chain: true,
+      rowCause: true,
+      reason: true,
+      remedy: true,
+      run: { select: { kind: true } },
+    },
     take: MAX_ITEMS + 1,
   })
   if (items.length === 0 || items.length > MAX_ITEMS) return undefined
@@ -41,14 +50,17 @@ export type Debts = NonNullable<Awaited<ReturnType<typeof readDebts>>>
 export function totalOwed({ items }: Debts, fund: Fund): bigint | undefined {
   if (mayShareId(items.flatMap(({ key }) => key ?? []))) return undefined
   let total = 0n
+  const listTotals: bigint[] = []
   for (const item of items) {
-    const { chain, safe } = shortfallOfItem(item, null) ?? {}
+    const { chain, safe, isPolled } = shortfallOfItem(item, item.run.kind) ?? {}
     const { needed } = splitShortfall(item.remedy)
     if (chain !== fund.chain || safe !== fund.safe || needed?.asset !== fund.asset) return undefined
     // A row names only the first asset that it lacks.
     const amount = item.chain !== null ? needed.amount : item.rowCause !== null && fund.isOnlyAsset && readRowCost(item.reason)
     if (!amount) return undefined
     total += parseUnits(amount, fund.decimals)
+    if (isPolled) listTotals.push(parseUnits(needed.amount, fund.decimals))
   }
-  return total
+  // Each run stores the total of the rows that it holds. Other rows, such as those of a removed step, keep items that no run will pay.
+  return listTotals.every((listed) => listed === total) ? total : undefined
 }

@@ -64,12 +64,7 @@ test.each([
   ['a single failed payment with an id', [20, [keyedPayment(5, 50)]], 'short, 30 ETH'],
   ['two failed payments that may have one id', [60, [keyedPayment(6, 60), keyedPayment(5, 100)]], 'holds 60 ETH, 60 ETH'],
   ['two rows of a polled list', [60, [polled(row(6, 60, 160, 160)), polled(row(5, 100, 160, 160))]], 'short, 100 ETH'],
-  ['two polled lists', [100, [polled(row(6, 60)), polled(row(5, 40))]], 'funded, 60 ETH'],
-  [
-    'a row that a polled list has dropped',
-    [60, [polled(row(6, 60)), (safe) => ({ ...polled(row(5, 100))(safe), remedy: 'The list dropped this row.' })]],
-    'holds 60 ETH, 60 ETH',
-  ],
+  ['a row that a polled list has dropped', [60, [polled(row(6, 60)), polled(row(5, 100))]], 'holds 60 ETH, 60 ETH'],
   ['a row that may spend another asset too', [50, [row(5, 50)], twoAssets], 'holds 50 ETH, 50 ETH'],
   ['more items than are read', [5000, Array(1001).fill(row(5, 1))], 'holds 5000 ETH, 1 ETH'],
 ])('a Safe is only called funded if it covers all that is owed: %s', async (_, given, expected) => {

@@ -28,7 +28,7 @@ export interface PayListStore {
     atMs: number,
     paying: readonly string[],
   ): Promise<void>
-  /** Gives this remedy to the open items among `keys` that ask for a Safe’s funds, unless a later run has opened them. */
+  /** Gives this remedy to the open items among `keys` that ask for a Safe’s funds, unless a later run has opened them or one is paying them. */
   replaceShortfalls(run: RowRun, keys: readonly string[], remedy: string): Promise<void>
   /** Whether `claimRowReports` would return an item now. */
   hasRowReports(run: RowRun, prefix: string): Promise<boolean>
@@ -110,7 +110,7 @@ export function createPayListStore(db: Database): PayListStore {
     async replaceShortfalls({ deploymentId, number }, keys, remedy) {
       await db.$executeRaw`update open_item set remedy = ${remedy}
         where deployment_id = ${deploymentId} and closed_ms is null and key = any(${keys}::text[])
-          and run_number < ${number}::int and starts_with(remedy, ${SHORTFALL_PREFIX})`
+          and run_number < ${number}::int and row_cause is not null and starts_with(remedy, ${SHORTFALL_PREFIX})`
     },
   }
 }

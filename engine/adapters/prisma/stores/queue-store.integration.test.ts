@@ -74,12 +74,12 @@ describe('the open rows of a pay list', () => {
     expect([await store.hasRowReports(runs[1], 'job/'), await claim(runs[0])]).toEqual([false, ['job/b null']])
   })
 
-  test('only the shortfalls of earlier runs’ rows are replaced', async () => {
+  test('only the shortfalls of earlier runs’ rows are replaced, unless they are being paid', async () => {
     const { id, runs } = await addDeployment(client, { count: 3 })
     const short = (key: string) => ({ ...row(key), remedy: 'The Safe needs 1 ETH more.' })
-    await save(runs[0], [short('job/a'), short('job/b'), row('job/c')])
-    await save(runs[2], [short('job/d')])
-    await store.replaceShortfalls(runs[1], ['job/a', 'job/c', 'job/d'], 'Dropped.')
+    await save(runs[0], [short('job/a'), short('job/b'), row('job/c'), short('job/e')])
+    await save(runs[2], [short('job/d')], { paying: ['job/e'] })
+    await store.replaceShortfalls(runs[1], ['job/a', 'job/c', 'job/d', 'job/e'], 'Dropped.')
     expect(await rowsOf(`select key from open_item where deployment_id = $1 and remedy = 'Dropped.'`, id)).toEqual([['job/a']])
   })
 
