@@ -159,7 +159,7 @@ describe('a run that is taken up again', () => {
       const data = { slot: 1, chain: '', receiver: '', sent: true, code, message: '', remedy: '' }
       return more(until(sampleRuns.settled, 'run.ended'), signed, { type: 'settlement.failed', data }, end({ ...expired, code }))
     }
-    for (const code of ['proxy_call_failed', 'delivery_overtaken', 'set_expired', 'feed_unsupported'])
+    for (const code of ['proxy_call_failed', 'delivery_overtaken', 'set_expired', 'original_runs', 'feed_unsupported'])
       expect(missingReports(failed(code), 60_000)).toBeNull()
     for (const code of ['proxy_missing', 'extrinsic_failed', 'runtime_changed'])
       expect(missingReports(failed(code), 60_000)?.slots).toEqual([1])

@@ -113,16 +113,6 @@ export async function findRevert(
   return other.kind === 'no_code' || other.kind === 'out_of_gas' ? other : { ...UNKNOWN, otherSenderReason: other.reason }
 }
 
-/**
- * Describes a report that the v2 anchor contract rejects with `SetExpired`. No later attempt can succeed, although the report is still
- * valid.
- */
-export const describeExpiredSet = ({ settings: { id, name } }: Chain, { slot, receiver }: SlotReport): FailedDelivery => ({
-  ...{ slot, chain: id, receiver, sent: false, code: 'set_expired' },
-  message: `The report for ${receiver} was signed by a committee that has been replaced, and that ${name} no longer accepts.`,
-  remedy: 'Start a new run, which the current committee signs.',
-})
-
 /** Describes a delivery whose gas limit is more than a transaction can provide, so that `settle` reverts with `UnderGassed`. */
 export function describeGasAboveCap(
   { settings: { id, name } }: Chain,

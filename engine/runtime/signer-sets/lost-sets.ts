@@ -46,6 +46,15 @@ export async function findLostSet(
   return { version, epoch: epochOf(atMs) }
 }
 
+/** Returns the version of the anchor’s newest signer set if another copy of this installation has registered it, else null. */
+export async function findSetOfOtherCopy(deps: RuntimeDeps, chain: Chain, at: Omit<SignerSetKey, 'version'>): Promise<number | null> {
+  // The chain is read before the database, for the same reason as in `findLostSet`.
+  const version = await currentVersion(chain, at.anchor, at.deploymentId)
+  const known = (await deps.store.signerSets({ ...at, upTo: MAX_SET_VERSION })).at(-1)
+  if (version <= (known?.version ?? 0)) return null
+  return gapAt((await requireRegisteredSet(chain, { ...at, version })).atMs, deps.gaps) ? null : version
+}
+
 /** Reads a set that is known to be registered on the anchor. @throws {Fault} `not_mined_yet` if the RPC node is lagging and lacks it. */
 export async function requireRegisteredSet(
   chain: Chain,

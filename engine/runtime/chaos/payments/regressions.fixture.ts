@@ -44,4 +44,10 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
       { restore: { round: 4 }, customers: ['none', 'order'] },
     ],
   },
+  {
+    name: 'a second copy replaces the committee that the installation has registered for the day',
+    finalityLag: 20,
+    jobs: [['event', 'simulated workers']],
+    rounds: [{ customers: ['order'] }, { secondCopy: { round: 0 }, customers: ['order'] }],
+  },
 ]
