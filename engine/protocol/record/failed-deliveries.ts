@@ -11,8 +11,8 @@ export const isSlotTaken = (failure: { code?: string | undefined } | undefined):
 
 /**
  * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, a group refuses
- * what was observed before it was unfrozen, an anchor rejects an expired signer set, a report’s content is signed, and
- * a Substrate chain executes each run once and in order.
+ * what was observed before it was unfrozen, an anchor rejects an expired signer set (`set_expired`, `original_runs`), a report’s content is
+ * signed, and a Substrate chain executes each run once and in order.
  */
 const PERMANENT_FAILURES = new Set([
   'attestation_shortfall',

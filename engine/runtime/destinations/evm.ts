@@ -1,5 +1,6 @@
 import { isHash } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { ChainCall, RunChange, SettlementRecord } from '../../interfaces'
 import type { Attestation, SlotReport } from '../../protocol/attest/attestation'
 import { isRetry, retryInputSchema } from '../../protocol/attest/retry'
@@ -8,9 +9,9 @@ import { chainOf, type RuntimeDeps } from '../deps'
 import { answerProtocolOf, checkAnswer } from '../relayer/check-answer'
 import { checkDelivery, DeliveryReverts, isKeptOnChain, wouldFail } from '../relayer/check-delivery'
 import { checkExhaustion, mayBeExhausted } from '../relayer/check-exhaustion'
-import { checkExpiredSet } from '../relayer/check-expired-set'
 import { checkFeedWrite } from '../relayer/check-feed-write'
 import { describeGasAboveCap } from '../relayer/delivery-failure'
+import { describeExpiredSet } from '../relayer/expired-set'
 import { findDelivery } from '../relayer/find-delivery'
 import { writesMovableFeed } from '../relayer/movable-feed'
 import { lowerAddress, relay, TIMED_OUT } from '../relayer/relay'
@@ -232,7 +233,8 @@ async function relayReport(
     ...(isMovableFeed ? { limitGas: (estimate) => checkFeedWrite(deps, chain, loaded, slotReport, call, estimate) } : {}),
     async preflight(gas, revertReason) {
       if (revertReason === 'UnderGassed()') throw new DeliveryReverts(describeGasAboveCap(chain, slotReport, isMovableFeed))
-      if (revertReason === 'SetExpired()') await checkExpiredSet(deps, chain, loaded, slotReport)
+      if (revertReason === 'SetExpired()' && anchor === ANCHOR_ADDRESS)
+        throw new DeliveryReverts(await describeExpiredSet(deps, chain, loaded, slotReport))
       if (isMovableFeed) return
       const isExhausted = await mayBeExhausted(chain, loaded, slotReport, revertReason)
       // Any other failing receiver makes `redeliver` revert, but not `settle`, whose revert is the anchor’s own.

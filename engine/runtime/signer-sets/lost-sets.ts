@@ -12,7 +12,8 @@ import { currentVersion, gapAt, MAX_SET_VERSION, registeredSet, signerSetHash } 
 /** Builds the fault for an anchor with an unknown set that no restore explains: another copy of this installation must be running. */
 export const otherCopyRunningFault = (chain: Chain, version: number): Fault =>
   new Fault('original_runs', `Another copy of this installation has registered committee ${version} on ${chain.settings.name}.`, {
-    remedy: 'Stop both. Restore a new backup of the other copy, or once more the backup that the copy was made from.',
+    remedy:
+      'Stop both copies, and note their open items, because a restore discards later work. Then restore a new backup of the other copy, or the backup that the second copy was made from.',
   })
 
 /**
@@ -50,9 +51,10 @@ export async function findLostSet(
 export async function findSetOfOtherCopy(deps: RuntimeDeps, chain: Chain, at: Omit<SignerSetKey, 'version'>): Promise<number | null> {
   // The chain is read before the database, for the same reason as in `findLostSet`.
   const version = await currentVersion(chain, at.anchor, at.deploymentId)
-  const known = (await deps.store.signerSets({ ...at, upTo: MAX_SET_VERSION })).at(-1)
-  if (version <= (known?.version ?? 0)) return null
-  return gapAt((await requireRegisteredSet(chain, { ...at, version })).atMs, deps.gaps) ? null : version
+  const { atMs, signersHash } = await requireRegisteredSet(chain, { ...at, version })
+  const known = (await deps.store.signerSets({ ...at, upTo: version })).at(-1)
+  const isOurs = known?.version === version && signerSetHash(known) === signersHash
+  return isOurs || gapAt(atMs, deps.gaps) ? null : version
 }
 
 /** Reads a set that is known to be registered on the anchor. @throws {Fault} `not_mined_yet` if the RPC node is lagging and lacks it. */

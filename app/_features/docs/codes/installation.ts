@@ -117,7 +117,7 @@ export const installationCodes: CodeGroup = {
       cause:
         'Two copies of this installation have run: the original, and one restored from its backup. The copy that you are not looking at has registered a committee on the chain.',
       remedy:
-        'Stop both copies. Then make a new backup of the other copy, and restore it. Alternatively, restore the original backup once more.',
+        'Stop both copies, and note their open items, because a restore discards later work. Then make a new backup of the other copy, and restore it. Alternatively, restore the original backup once more.',
     },
     instance_replaced: {
       title: 'The keys belong to another installation',
