@@ -27,5 +27,5 @@ export async function addSafePayments(running: Running) {
   await waitFor('both paydays to pass', async () => Date.now() > paydayMs + 10_000)
   await phatAs(running, THROWAWAY.owner, ['deployments', 'resume', id])
   const { runNumber } = await waitFor('two missed paydays', async () => (await client.listOpenItems({ params: { id } })).items[1])
-  return { list, payday: await run(running, id, () => retry(running, id, String(runNumber))) }
+  return { list: { ...list, token: safe.token }, payday: await run(running, id, () => retry(running, id, String(runNumber))) }
 }

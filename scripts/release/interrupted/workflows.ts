@@ -77,7 +77,8 @@ export const ordersById = graphOf(
 )
 
 type Safe = Record<'address' | 'token', string>
-const TRANSFER = { action: 'transfer', decimals: 6, to: `0x${'31'.repeat(20)}`, amount: '10', allowance: '100' }
+export const SAFE_RECIPIENT = `0x${'31'.repeat(20)}` as const
+const TRANSFER = { action: 'transfer', decimals: 6, to: SAFE_RECIPIENT, amount: '10', allowance: '100' }
 const payFrom = ({ address, token }: Safe, config: Record<string, Json>): Step => [
   'pay',
   'safe-calls',
