@@ -27,6 +27,9 @@ bricks.median.v0
 api.json
 // @ts-expect-error an unknown input
 bricks.median.v1({}, { value: oracle.price, weight: '1' })
+bricks.sources.v2({}, { run: trigger.run, quoteETH: oracle.price })
+// @ts-expect-error JSON as the price of a quote currency
+bricks.sources.v2({}, { quoteETH: api.body })
 // @ts-expect-error a missing input
 bricks.median.v1({}, { run: trigger.run })
 // @ts-expect-error no inputs at all

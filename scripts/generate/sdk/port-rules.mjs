@@ -18,7 +18,7 @@ const SCRIPT = { generics: ['inputs', 'output'], inputs: declared(", 'price'"), 
  * be tracked.
  */
 const PLAIN = `bound chain-threshold change collect counter dedupe deviation ewma http-fetch identical loop max-age mean-trimmed median mode
-  on-failure parse-number pick-one previous price-oracle rate-limit round sources twap union units`
+  on-failure parse-number pick-one previous price-oracle rate-limit round twap union units`
 
 /**
  * The rules by brick id. A brick without one keeps its constant ports, and takes and gives any port where it computes them. That is always
@@ -55,6 +55,7 @@ export const PORT_RULES = {
   'regex-extract': { by: ['take'] },
   request: { fixed: ['run', 'request'] },
   script: SCRIPT,
+  sources: { inputs: `Partial<Record<\`quote\${string}\`, Input<'price'>>>` },
   'stateful-script': SCRIPT,
   'storage-read': { by: ['expect'] },
   'storage-write': { by: ['to'] },
