@@ -87,7 +87,8 @@ async function measure(): Promise<Map<string, number>> {
 }
 
 test('no page and no round of the engine reads more of the database as the past grows', async () => {
-  await addPast(url, { deployments: 10, runs: 1_000 })
+  // The estimate of gas spending reads a chain’s newest 2,000 writes, so the past starts with more than that.
+  await addPast(url, { deployments: 10, runs: 2_500 })
   const client = await connect(url)
   places = (await client.query<{ id: string }>('select id from deployment order by id')).rows.map(({ id }) => id)
   await client.end()

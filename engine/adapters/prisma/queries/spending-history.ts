@@ -68,8 +68,10 @@ export async function findSpendingHistory(db: Database, chain: string, nowMs: nu
           where amount > 0 or "isComplete" limit ${DAYS.returned}) counted) as days
       from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
       where (d.status = 'running' or d.id = ${including}) and ${targetsChain(Prisma.sql`v.signed_act`)}`,
-    db.$queryRaw`select r.deployment_id as id, r.version, r.id as run, w.created_ms as "atMs", w.gas
-      from (${newestWrites(chain)}) w join run r on r.id = w.run_id order by w.created_ms`,
+    // The limit makes Postgres look up each write’s run. A plain join may scan every run instead.
+    db.$queryRaw`select r.deployment_id as id, r.version, w.run_id as run, w.created_ms as "atMs", w.gas
+      from (${newestWrites(chain)}) w, lateral (select deployment_id, version from run where id = w.run_id limit 1) r
+      order by w.created_ms`,
   ])
   const writes = z.array(writeSchema).parse(rows)
   return { writers: z.array(writerSchema).parse(writers), writes, fromMs: writes.at(-MAX_WRITES)?.atMs ?? 0 }
