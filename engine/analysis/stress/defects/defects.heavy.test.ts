@@ -173,7 +173,8 @@ describe('the verdict', () => {
   })
 
   it('says that old data was not tested if there is no date', async () => {
-    const summary = expect.stringMatching(/but the test is incomplete\. Not tested: old data\.$/)
+    // The workflow’s range refuses the crash.
+    const summary = expect.stringMatching(/but the test is incomplete\. Not tested: old data\. Of 3 true events, 1 is missed\.$/)
     expect(await stressWith(graph, 'code,rate\nUSD,1.17\n')).toMatchObject({ verdict: 'safe', incomplete: true, summary })
   })
 })

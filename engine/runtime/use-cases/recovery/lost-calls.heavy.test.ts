@@ -107,7 +107,8 @@ test('the chain events of an outage of two hours are backfilled', async () => {
       await createChainPoller(home.deps, createCachedChainReader(reader)).pollOnce(new Set())
       await createRunStarter(home.deps, () => reader, CHAIN)()
       await queue.step()
-      const waiting = (await queue.runs()).filter(({ turn }) => turn !== 'passed')
+      // A recovery also adds a run for the item about its lost settings.
+      const waiting = (await queue.runs()).filter(({ turn, reason }) => turn !== 'passed' && !reason.includes('neither alert channels'))
       expect(waiting.map(({ status, reason }) => `${status}: ${reason}`).join()).toBe('')
       expect(await latestOf(home, await receiverOf(home, id))).toEqual({ round: value, value: value / 1e8 })
     }, 40_000)
