@@ -10,7 +10,7 @@ import { startChain } from '../../host/supervisor/chain/start-chain'
 import { minerOf } from '../../runtime/testing/saved-chain.fixture'
 import { command } from './setup'
 
-test('a local chain of an earlier release gains the second anchor, the pool and the sample consumers, and keeps them and its addresses', {
+test('a local chain of an earlier release gains the second anchor, the pool and the newer samples, and keeps them and its addresses', {
   timeout: 240_000,
 }, async () => {
   const at = scratch()
@@ -45,6 +45,6 @@ test('a local chain of an earlier release gains the second anchor, the pool and 
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('only the first generation'))
 
   const upgraded = await start((url) => minerOf(url).setCode({ address: CREATE2_PROXY, bytecode: proxyCode }))
-  expect(upgraded).toEqual({ contracts: earlier.contracts, hasCode: [true, true], sent: 8 })
+  expect(upgraded).toEqual({ contracts: earlier.contracts, hasCode: [true, true], sent: 9 })
   expect(await start()).toEqual(upgraded)
 })
