@@ -60,7 +60,8 @@ async function measure() {
 }
 
 beforeAll(async () => {
-  node = await startGeth({ chainId: 7_331, hasGlamsterdam: false })
+  // A full node would have pruned the state of an event that only the rescan finds, and the event would become an open item.
+  node = await startGeth({ chainId: 7_331, hasGlamsterdam: false, isArchive: true })
   urls = [await startFaultyUrl(node.url), await startFaultyUrl(node.url)]
   chain = await connectChain(node.url)
   product = await startProduct(chain, { allow: urls.map(({ host }) => host) })
