@@ -11,7 +11,6 @@ import { checkDelivery, DeliveryReverts, isKeptOnChain, wouldFail } from '../rel
 import { checkExhaustion, mayBeExhausted } from '../relayer/check-exhaustion'
 import { checkFeedWrite } from '../relayer/check-feed-write'
 import { describeGasAboveCap } from '../relayer/delivery-failure'
-import { describeExpiredSet } from '../relayer/expired-set'
 import { findDelivery } from '../relayer/find-delivery'
 import { writesMovableFeed } from '../relayer/movable-feed'
 import { lowerAddress, relay, TIMED_OUT } from '../relayer/relay'
@@ -27,6 +26,7 @@ import { assignSetVersion, predictSetVersion } from '../signer-sets/set-versions
 import { findUnwrittenFeeds } from '../tx-monitor/read-group-writes'
 import { watchChains } from '../tx-monitor/watch-chains'
 import type { DeliveryAttemptFailure, Destination } from './destination'
+import { describeExpiredSet } from './expired-set'
 
 /** A chain counts as idle if it has made no block for at least this long after a report’s expiry. */
 const MIN_IDLE_MS = 15_000
