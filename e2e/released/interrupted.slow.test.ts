@@ -1,15 +1,20 @@
-import { type Hex, slice } from 'viem'
+import { erc20Abi, type Hex, slice } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { checklistRiskSchema } from '@/app/_schemas/checklist'
+import { paydayOfItem } from '@/engine/protocol/paydays/late-run'
 import { OUTSIDE_HOST, type Outside, serveOutside } from '../../scripts/release/interrupted/outside.fixture'
 import { RECEIVERS } from '../../scripts/release/interrupted/receivers'
 import { balanceAt, type SubstrateHistory } from '../../scripts/release/interrupted/substrate-node.fixture'
-import { ledgerApprovalOf } from '../../scripts/release/owner-actions'
+import { SAFE_RECIPIENT } from '../../scripts/release/interrupted/workflows'
+import { ledgerApprovalOf, signedMessage } from '../../scripts/release/owner-actions'
 import { LOCAL_CHAIN, THROWAWAY } from '../../scripts/release/throwaway'
 import { openAt, POLL } from './pending-work.fixture'
 import { readReleased, recordingsWith } from './releases.fixture'
 
 interface Interrupted extends Record<'recovered' | 'parked' | 'waitingRetry' | 'form' | 'gated', { id: Hex; runId: Hex }> {
+  /** Recordings have the Safe’s jobs from 0.5.0 on. */
+  list?: { id: Hex; token: Hex }
+  payday?: { id: Hex }
   awaited: { reverted: Hex; mined: Hex; confirmed: Hex }
   waived: string[]
   evidence: Record<string, Hex>
@@ -19,11 +24,11 @@ interface Interrupted extends Record<'recovered' | 'parked' | 'waitingRetry' | '
 
 /** The reverted call expires within this time. */
 const DOWNTIME_MS = 15 * 60_000
-const { owner, approvers } = THROWAWAY
+const { owner, approvers, sender } = THROWAWAY
 
 describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', ({ name, folder }) => {
   const recorded = readReleased<Interrupted>(folder, 'interrupted.json')
-  const { recovered, parked, waitingRetry, awaited, form } = recorded
+  const { recovered, parked, waitingRetry, awaited, form, list, payday } = recorded
   const cleanUp: (() => unknown)[] = []
   let opened: Awaited<ReturnType<typeof openAt>>
   let outside: Outside
@@ -40,8 +45,8 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
   const runOf = async (id: Hex) => (await opened.engine.getRun(id)).run
   const callsTo = (name: keyof typeof RECEIVERS) => opened.chain.getLogs({ address: RECEIVERS[name], fromBlock: 0n })
   const paidTo = async (name: keyof typeof RECEIVERS) => (await callsTo(name)).map(({ data }) => BigInt(slice(data, 4, 36)))
-  const retry = async ({ id, runId: run }: { id: Hex; runId: Hex }, slot: number) =>
-    (await opened.engine.act(await opened.signAs(owner, id, { action: 'retry', run, slot }))).run ?? '0x'
+  const retry = async ({ id, runId: run }: { id: Hex; runId: Hex }, slot: number, fields = {}) =>
+    (await opened.engine.act(await opened.signAs(owner, id, { action: 'retry', run, slot, ...fields }))).run ?? '0x'
 
   test('each run still waits after the migrations, and evidence, waivers and a feed’s newest message are as they were', async () => {
     const { engine, database } = opened
@@ -118,6 +123,35 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
       const { run } = await opened.engine.act({ ...signed, approvals: [ledgerApprovalOf(approvers[0], signed.act)] })
       await opened.expectEnd(run ?? '0x', 'settled')
     })
+
+    if (list && payday) {
+      /** Each payment is 10 tokens of 6 decimals. */
+      const countPayments = async () =>
+        Number(await opened.chain.readContract({ address: list.token, abi: erc20Abi, functionName: 'balanceOf', args: [SAFE_RECIPIENT] })) /
+        10e6
+
+      test('a pay list that is sent again pays only its new row', async () => {
+        const before = await countPayments()
+        const rows = ['Inv-1', 'Inv-2', 'Inv-3'].map((id) => ({ id }))
+        const delivered = await opened.engine.deliver(list.id, signedMessage(sender, { rows }, opened.clock.nowMs()))
+        await opened.expectEnd('run' in delivered ? delivered.run : '0x', 'settled')
+        // The release paid two rows and one payday.
+        expect([before, await countPayments()]).toEqual([3, 4])
+      })
+
+      test('the payday that stayed open is paid once', async () => {
+        const before = await countPayments()
+        const { rows } = await opened.database.query(
+          'select run_id, slot, key from open_item where deployment_id = $1 and closed_ms is null',
+          [payday.id],
+        )
+        expect(rows).toHaveLength(1)
+        const retryPayday = () => retry({ id: payday.id, runId: rows[0].run_id }, rows[0].slot, { paydayMs: paydayOfItem(rows[0].key) })
+        await opened.expectEnd(await retryPayday(), 'settled')
+        await expect(retryPayday()).rejects.toMatchObject({ code: 'retry_refused' })
+        expect(await countPayments()).toBe(before + 1)
+      })
+    }
 
     test('the results of the writes and the alert to the former channel are each sent once', async () => {
       const texts = [
