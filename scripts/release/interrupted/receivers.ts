@@ -23,3 +23,6 @@ export const setReceiver = (
   name: keyof typeof RECEIVERS,
   behaviour: keyof typeof BYTECODES,
 ) => createTestClient({ mode: 'anvil', transport: http(chainRpcUrl) }).setCode({ address: RECEIVERS[name], bytecode: BYTECODES[behaviour] })
+
+/** The account that the Safe’s jobs pay. */
+export const SAFE_RECIPIENT = `0x${'31'.repeat(20)}` as const

@@ -3,6 +3,7 @@ import type { Json } from '../../../engine/sdk'
 import { LOCAL_CHAIN } from '../throwaway'
 import { FEED, graphOf, type Step, signedWebhook } from '../workflows'
 import { OUTSIDE_HOST } from './outside.fixture'
+import { SAFE_RECIPIENT } from './receivers'
 import { SUBSTRATE_CHAIN } from './substrate-node.fixture'
 
 const PAY: Step = ['pay', 'contract-write', 4, { mode: 'function', signature: 'pay(uint256 id)', decimalsOf: { id: 0 } }]
@@ -77,7 +78,6 @@ export const ordersById = graphOf(
 )
 
 type Safe = Record<'address' | 'token', string>
-export const SAFE_RECIPIENT = `0x${'31'.repeat(20)}` as const
 const TRANSFER = { action: 'transfer', decimals: 6, to: SAFE_RECIPIENT, amount: '10', allowance: '100' }
 const payFrom = ({ address, token }: Safe, config: Record<string, Json>): Step => [
   'pay',
