@@ -60,6 +60,14 @@ describe('the demo market', () => {
     expect(nowMs - Date.parse(date)).toBe(214)
     expect(Math.abs(Number(price) / priceAt(nowMs) - 1)).toBeLessThan(0.002)
   })
+  it('has a weather station with a fresh reading, whose rainfall is always 12.4 mm', () => {
+    for (const timeMs of [nowMs, nowMs + 86_400_000]) {
+      const reading = at(timeMs, '/weather')
+      expect(reading).toMatchObject({ station: 'Riverside Farm', rainfall_mm: 12.4, temperature_c: expect.any(Number) })
+      expect(timeMs - Date.parse(reading.observed_at)).toBeLessThan(60_000)
+    }
+  })
+
   it('has weather that stays what it is within a minute', () => {
     const minute = Math.floor(nowMs / 60_000) * 60_000
     expect(at(minute, '/weather/london')).toEqual(at(minute + 59_999, '/weather/london'))

@@ -4,7 +4,7 @@ import { forecastReply } from './forecast'
 import { arweaveDataReply, gatewayReply, objectReply } from './objects'
 import { poolsReply } from './pools'
 import { demoPrice, digitsFor } from './price'
-import { type RawReply, weatherReply } from './weather'
+import { type RawReply, stationReply, weatherReply } from './weather'
 
 /** The default seed of the demo market. */
 export const DEFAULT_DEMO_SEED = 'phat'
@@ -44,7 +44,7 @@ function routeReply(
 ): RawReply | undefined {
   switch (route) {
     case 'weather':
-      return weatherReply(seed, timeMs, name)
+      return name === '' ? stationReply(seed, timeMs) : weatherReply(seed, timeMs, name)
     case 'open-meteo':
       return forecastReply(seed, timeMs, query)
     case 'csv':

@@ -33,3 +33,21 @@ export function weatherReply(seed: string, timeMs: number, city: string): RawRep
     },
   }
 }
+
+/** The manual’s first lesson quotes this rainfall, so it never changes. */
+const STATION_RAINFALL_MM = 12.4
+
+/** The latest made-up reading of one weather station. */
+export function stationReply(seed: string, timeMs: number): RawReply {
+  const observedMs = Math.floor(timeMs / 60_000) * 60_000
+  const temperatureTenths = 143 + smoothNoise(hashText(`${seed}/station/temperature`), observedMs, 10_800_000, 40)
+  return {
+    status: 200,
+    body: {
+      station: 'Riverside Farm',
+      observed_at: new Date(observedMs).toISOString(),
+      rainfall_mm: STATION_RAINFALL_MM,
+      temperature_c: temperatureTenths / 10,
+    },
+  }
+}
