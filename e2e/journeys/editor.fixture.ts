@@ -85,7 +85,7 @@ export async function waitSaved(page: Page): Promise<void> {
   await expect(page.getByText(SAVED).first()).toBeVisible()
 }
 
-/** A brick’s row in the palette, which is expanded and switched to all bricks first. A recently used brick has two rows. */
+/** A brick’s row in the palette, which is expanded and switched to all bricks first. */
 export async function paletteRow(page: Page, title: string): Promise<Locator> {
   const palette = page.getByRole('navigation', { name: 'Bricks' })
   const expand = palette.getByRole('button', { name: 'Expand the palette' })

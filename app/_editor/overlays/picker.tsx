@@ -14,7 +14,6 @@ import { addAfter, type GraphContext, startOf, wiresToNext } from '../edit/add-a
 import { bricksBefore } from '../edit/compatible'
 import { addNode, connect, type Edit, samePort, spliceNode } from '../edit/nodes'
 import { bricksBetween } from '../edit/splice'
-import { rememberBrick } from '../palette/recent-bricks'
 import { sectionsOf } from '../palette/sections'
 import { useEditor, useEditorStore } from '../state/context'
 import type { Overlay } from '../state/store'
@@ -48,12 +47,11 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
   }, [overlay, bricks, customBricks, graph, views, catalogue])
   const texts = overlay.splice ? editorTexts.splice : editorTexts.picker
   const added = useRef<string | undefined>(undefined)
-  function choose({ brick, announcement, apply, isCustom }: PickerChoice) {
+  function choose({ brick, announcement, apply }: PickerChoice) {
     const state = store.getState()
     state.endUndoStep()
     const edit = apply(state.history.present)
     state.add(edit)
-    if (!isCustom) rememberBrick(brick.id)
     ;[added.current] = edit.selection ?? []
     state.announce(announcement)
     state.set({ aside: 'brick', overlay: undefined })

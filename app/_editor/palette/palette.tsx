@@ -11,8 +11,7 @@ import { lazyComponent } from '../../_ui/lazy-component'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { BrickSection } from './brick-row'
-import { recentBricks } from './recent-bricks'
-import { bestMatch, commonSections, recentSection, sectionsOf, sortByBestMatch } from './sections'
+import { bestMatch, commonSections, sectionsOf, sortByBestMatch } from './sections'
 import { useAddBrick } from './use-add-brick'
 
 const MyBricks = lazyComponent(() => import('../custom/library/my-bricks').then(({ MyBricks }) => MyBricks))
@@ -58,13 +57,9 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
     return () => cancelAnimationFrame(frame)
   }, [])
   const found = useMemo(() => sortByBestMatch(sectionsOf(bricks, search), search), [bricks, search])
-  // The list is re-read only when the pointer or focus enters or leaves, so that rows do not move while the user adds several bricks.
-  const [recent, setRecent] = useState<readonly string[]>([])
-  const readRecent = () => setRecent(recentBricks())
-  useEffect(() => setRecent(recentBricks()), [])
   const [showsAll, setShowsAll] = useState(false)
   const isFull = showsAll || search.trim() !== ''
-  const sections = [...recentSection(bricks, recent, search), ...(isFull ? [] : commonSections(found))]
+  const sections = isFull ? [] : commonSections(found)
 
   const best = bestMatch(found, search)
   const [isWanted, setWanted] = useState(false)
@@ -103,7 +98,6 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
           ref={searchRef}
           value={search}
           onChange={(event) => setSearch(event.target.value)}
-          onFocus={readRecent}
           onKeyDown={(event) => {
             const custom = list.current?.querySelector<HTMLElement>('[data-best]')
             if (event.key === 'Enter' && custom) custom.click()
@@ -119,7 +113,7 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
           unit={<Kbd keys="/" />}
         />
       </div>
-      <div ref={list} onPointerLeave={readRecent} className="min-h-0 flex-1 overflow-y-auto px-1.5 pb-2">
+      <div ref={list} className="min-h-0 flex-1 overflow-y-auto px-1.5 pb-2">
         {myBricks('first')}
         {rowsRendered && sections.map((section) => <BrickSection key={section.id} section={section} onChoose={choose} />)}
         {isFull && <FullList found={found} search={search} onChoose={choose} />}

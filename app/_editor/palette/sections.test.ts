@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '@/bricks'
-import { bestMatch, recentSection, sectionsOf, sortByBestMatch } from './sections'
+import { bestMatch, commonSections, sectionsOf, sortByBestMatch } from './sections'
 
 describe('the list of bricks', () => {
   it('shows every brick once, in the order in which a workflow uses them', () => {
@@ -70,11 +70,8 @@ describe('the list of bricks', () => {
     expect(sortByBestMatch(sectionsOf(bricks), '')).toEqual(sectionsOf(bricks))
   })
 
-  it('lists what was added last before the sections, unless one searches', () => {
-    const ids = (search?: string) =>
-      recentSection(bricks, ['median', 'gone', 'cron'], search).flatMap((section) => section.bricks.map(({ id }) => id))
-    expect(ids()).toEqual(['median', 'cron'])
-    expect(ids('m')).toEqual([])
-    expect(recentSection(bricks, [])).toEqual([])
+  it('opens with the bricks that fetch a value, test it and write it', () => {
+    const listed = commonSections(sectionsOf(bricks)).flatMap((section) => section.bricks.map(({ id }) => id))
+    expect(listed).toEqual(expect.arrayContaining(['http-fetch', 'price-oracle', 'condition', 'contract-write', 'notify']))
   })
 })

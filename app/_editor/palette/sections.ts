@@ -44,21 +44,13 @@ export function sectionsOf(bricks: readonly Brick[], search = ''): Section[] {
 const COMMON = [
   ...['interval', 'cron', 'webhook', 'chain-event'],
   ...['sources', 'price-oracle', 'http-fetch', 'evm-read'],
-  ...['json-select', 'formula', 'median', 'deviation'],
+  ...['json-select', 'formula', 'median', 'condition', 'deviation'],
   ...['feed-write', 'contract-write', 'notify'],
 ]
 
 /** Narrows the sections to the bricks that the palette opens on. */
 export const commonSections = (sections: readonly Section[]): Section[] =>
   sections.map((section) => ({ ...section, bricks: section.bricks.filter(({ id }) => COMMON.includes(id)) }))
-
-/** The bricks added last as a section of their own; nothing while searching, or while there are none. */
-export function recentSection(bricks: readonly Brick[], recent: readonly string[], search = ''): Section[] {
-  if (search.trim() !== '') return []
-  const newest = newestOf(bricks)
-  const recentlyUsed = recent.flatMap((id) => newest.find((brick) => brick.id === id) ?? [])
-  return recentlyUsed.length === 0 ? [] : [{ id: 'recent', title: titles.recent, bricks: recentlyUsed }]
-}
 
 /** The best match for a search across all sections. On a tie, the earlier section wins. */
 export function bestMatch(sections: readonly Section[], search: string): Brick | undefined {

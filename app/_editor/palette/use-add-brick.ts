@@ -10,7 +10,6 @@ import { addNode } from '../edit/nodes'
 import { useEditorStore } from '../state/context'
 import type { CanvasHandle, EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
-import { rememberBrick } from './recent-bricks'
 
 /** Adds a brick with the settings that `search` names: right of the selected brick and wired to it where that fits, else beside the graph. */
 export function useAddBrick(): (brick: Brick, search: string) => void {
@@ -32,7 +31,6 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
         return selectedNode ? connectAfter({ graph: now, views: compiled.views, catalogue }, { node: selectedNode.id }, brick, id) : now
       }
       const wired = wireToSelected(added)
-      rememberBrick(brick.id)
       state.endUndoStep()
       state.add({ graph: wired, selection: [id] })
       state.set({ aside: 'brick' })

@@ -9,7 +9,6 @@ export const paletteTexts = {
     open: 'Expand the palette',
     added: (brick: string, to: string | undefined) => `Added ${brick}${to === undefined ? '' : `, connected to ${to}`}.`,
     sections: {
-      recent: 'Recent',
       trigger: 'Trigger',
       observe: 'Observe',
       transform: 'Transform',

@@ -8,7 +8,6 @@ import { libraryBrick, withInstance } from '../../custom/library/library-brick'
 import { wireNear } from '../../edit/layout/wire-near'
 import { addNode, spliceNode } from '../../edit/nodes'
 import { spliceExistingNode, splicePortsOf, splicePortsOfNode } from '../../edit/splice'
-import { rememberBrick } from '../../palette/recent-bricks'
 import { useEditorStore } from '../../state/context'
 import { loadedPresets } from '../../state/lazy-compiler'
 import { wireKey } from '../../state/store'
@@ -59,7 +58,6 @@ export function useSplice() {
           const state = store.getState()
           const graph = state.history.present
           const found = findSpliceTarget(brickId, at)
-          rememberBrick(brick.id)
           state.endUndoStep()
           state.add(
             found
