@@ -38,6 +38,7 @@ export {
   sampleCreReceiverAbi,
   sampleFunctionsConsumerAbi,
   sampleOperatorAbi,
+  samplePayoutAbi,
   sampleUpkeepAbi,
   sampleVrfConsumerAbi,
 } from './contracts/samples/abi.gen'

@@ -45,6 +45,7 @@ export const sampleConsumersSchema = z.object({
   anyApi: requester.extend({ operator: evmAddress, price }),
   vrf: requester.extend({ words: z.array(z.string()) }),
   cre: z.object({ address: evmAddress, reportCount: z.int(), price, report: hexBytes.nullable() }),
+  payout: z.object({ address: evmAddress, payoutCount: z.int() }),
   routers: z
     .array(z.object({ address: evmAddress, deployment: z.object({ id: hex32, name: z.string() }) }))
     .meta({ description: 'The routers of the newest open deployments that answer Functions requests on this chain.' }),

@@ -9,6 +9,7 @@ export const SAMPLE_CONSUMERS = {
   anyApi: '0xc4e23e5cd4ed47f8f0ae770bd32c31b88df1c80a',
   vrf: '0x85054adc17f714977c04934298aebc40ce48ff80',
   cre: '0x6f2606cf6d45fd9b659c10afb7d431e0f79b6971',
+  payout: '0x2433bd2c8a251c733ece82366983adb4d2dd7928',
 } as const
 
 /**

@@ -15,6 +15,7 @@ const consumers: SampleConsumers = {
   anyApi: { address: at(3), operator: at(6), ...counts, price: '0' },
   vrf: { address: at(4), ...counts, words: ['11', '22'] },
   cre: { address: at(5), reportCount: 1, price: null, report: '0xabcd' },
+  payout: { address: at(7), payoutCount: 2 },
   routers: [],
 }
 
@@ -33,6 +34,7 @@ test.each([
   [3, /Operator.*Last price.*>0</],
   [4, /Last words.*11\n22/],
   [5, /1 report.*Last report.*0xabcd/],
+  [7, /payout\(\) was called 2 times/],
 ])('only the listed sample %i is shown, with its last result', (digit, expected) => {
   expect(render(digit)).toMatch(expected)
   expect(render(digit).match(/<section/g)).toHaveLength(1)

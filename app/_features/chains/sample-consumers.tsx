@@ -32,9 +32,10 @@ export function SampleConsumers({ chain }: { chain: SampleChain }) {
 
 /** The rows of `SampleConsumers`, for a reply that has loaded. */
 export function ConsumerRows({ chain, consumers }: { chain: SampleChain; consumers: Consumers }) {
-  const { upkeep, functions, anyApi, vrf, cre, routers } = consumers
+  const { upkeep, functions, anyApi, vrf, cre, payout, routers } = consumers
   return (
     <>
+      <Row chain={chain} address={payout.address} status={texts.payouts(payout.payoutCount)} results={{}} />
       <Row chain={chain} address={upkeep.address} status={texts.upkeep(upkeep.isDue, upkeep.dueCount, upkeep.performCount)} results={{}}>
         <SampleRequestButton chain={chain.id} kind="upkeep" />
       </Row>

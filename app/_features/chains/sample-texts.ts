@@ -42,6 +42,7 @@ export const consumerTexts = {
     `${isDue ? 'Due' : 'Not due'}. Became due ${times(dueCount)}, performed ${times(performCount)}.`,
   answered: (answerCount: number, requestCount: number) =>
     requestCount === 0 ? 'No requests yet.' : `${answerCount} of ${requestCount} answered.`,
+  payouts: (count: number) => (count === 0 ? 'payout() has not been called yet.' : `payout() was called ${times(count)}.`),
   reports: (count: number) => (count === 0 ? 'No reports yet.' : count === 1 ? '1 report.' : `${count} reports.`),
   results: { price: 'Last price', response: 'Last response', error: 'Last error', words: 'Last words', report: 'Last report' },
 } as const

@@ -27,13 +27,14 @@ export async function changeSampleConsumer({ params, body }: Call<'changeSampleC
 
 /** Lists the sample consumers with their last results. @throws {Fault} `chain_unknown`, `samples_missing`. */
 export async function listSampleConsumers({ params: { chain } }: Call<'listSampleConsumers'>): Reply<'listSampleConsumers'> {
-  const { upkeep, functions, anyApi, vrf, cre } = await installation().readSampleConsumers(findChain(chain))
+  const { upkeep, functions, anyApi, vrf, cre, payout } = await installation().readSampleConsumers(findChain(chain))
   return {
     upkeep,
     functions: withDecimalPrice(functions),
     anyApi: withDecimalPrice(anyApi),
     vrf: { ...vrf, words: vrf.words.map(String) },
     cre: withDecimalPrice(cre),
+    payout,
     routers: await listRouters(chain),
   }
 }

@@ -8,6 +8,7 @@ import {
   sampleCreReceiverAbi,
   sampleFunctionsConsumerAbi,
   sampleOperatorAbi,
+  samplePayoutAbi,
   sampleReceiverAbi,
   sampleTokenAbi,
   sampleUpkeepAbi,
@@ -22,6 +23,7 @@ const ANSWER_FUNCTIONS = /^(fulfill|handleOracleFulfillment|rawFulfillRandomWord
 
 /** The sample consumers of the local chain, by the names that pages show. */
 export const NAMED_CONSUMERS = [
+  { name: 'Sample payout', address: SAMPLE_CONSUMERS.payout, abi: samplePayoutAbi },
   { name: 'Sample upkeep', address: SAMPLE_CONSUMERS.upkeep, abi: sampleUpkeepAbi },
   { name: 'Sample Functions consumer', address: SAMPLE_CONSUMERS.functions, abi: sampleFunctionsConsumerAbi },
   { name: 'Sample Any API consumer', address: SAMPLE_CONSUMERS.anyApi, abi: sampleAnyApiConsumerAbi },

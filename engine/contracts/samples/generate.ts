@@ -13,9 +13,12 @@ const SAMPLES: CompilationUnit = {
 /** Saved workflows contain these addresses too, so this unit must not change either. */
 const DEMO_MARKET: CompilationUnit = { name: 'demo-market', sources: ['samples/DemoMarket.sol'], imports: [] }
 
+/** Saved workflows and the manual contain this contract’s address, so this unit must not change either. */
+const PAYOUT: CompilationUnit = { name: 'sample-payout', sources: ['samples/SamplePayout.sol'], imports: [] }
+
 /** Returns the generated files of the sample consumers, by path relative to engine/contracts. */
 export function generateSampleFiles(header: string): [string, string][] {
-  const artifacts = [SAMPLES, DEMO_MARKET].flatMap((unit) => compileStandardJson(standardJsonOf(unit)))
+  const artifacts = [SAMPLES, DEMO_MARKET, PAYOUT].flatMap((unit) => compileStandardJson(standardJsonOf(unit)))
   const artifactOf = (name: string) => {
     const artifact = artifacts.find(({ contract }) => contract === name)
     if (!artifact) throw new Error(`The samples’ units have no contract ${name}.`)
@@ -25,9 +28,10 @@ export function generateSampleFiles(header: string): [string, string][] {
     `\n/** The ABI of Sample${name}. */\nexport const sample${name}Abi = ${JSON.stringify(artifactOf(`Sample${name}`).abi)} as const\n`
   const bytecodeConst = `\n/** Creates all sample consumers. */\nexport const sampleConsumersBytecode = '${artifactOf('SampleConsumers').bytecode}' as const\n`
   const demoConst = `\n/** Creates the demo token, its pools and the demo vault. */\nexport const demoMarketBytecode = '${artifactOf('DemoMarket').bytecode}' as const\n`
+  const payoutConst = `\n/** Creates the sample payout. */\nexport const samplePayoutBytecode = '${artifactOf('SamplePayout').bytecode}' as const\n`
   return [
-    ['samples/abi.gen.ts', header + CONSUMERS.map(abiConst).join('')],
-    ['samples/bytecode.gen.ts', header + bytecodeConst + demoConst],
+    ['samples/abi.gen.ts', header + [...CONSUMERS, 'Payout'].map(abiConst).join('')],
+    ['samples/bytecode.gen.ts', header + bytecodeConst + demoConst + payoutConst],
   ]
 }
 

@@ -5,6 +5,7 @@ import {
   sampleAnyApiConsumerAbi,
   sampleCreReceiverAbi,
   sampleFunctionsConsumerAbi,
+  samplePayoutAbi,
   sampleUpkeepAbi,
   sampleVrfConsumerAbi,
 } from '../../../contracts/samples/abi.gen'
@@ -28,14 +29,15 @@ export async function readSampleConsumers(chain: Chain) {
   const client = createDeployClient(connection)
   return withChainFaults(connection, async () => {
     const reader = { client, blockNumber: await client.getBlockNumber() }
-    const [upkeep, functions, anyApi, vrf, cre] = await Promise.all([
+    const [upkeep, functions, anyApi, vrf, cre, payout] = await Promise.all([
       readUpkeep(reader),
       readFunctions(reader),
       readAnyApi(reader),
       readVrf(reader),
       readCre(reader),
+      readPayout(reader),
     ])
-    return { upkeep, functions, anyApi, vrf, cre }
+    return { upkeep, functions, anyApi, vrf, cre, payout }
   })
 }
 
@@ -107,4 +109,10 @@ async function readCre({ client, blockNumber }: Reader) {
     price: size(report) >= 32 ? price : null,
     report: reportCount > 0n ? report : null,
   }
+}
+
+async function readPayout({ client, blockNumber }: Reader) {
+  const address = SAMPLE_CONSUMERS.payout
+  const payoutCount = await client.readContract({ address, abi: samplePayoutAbi, blockNumber, functionName: 'payoutCount' })
+  return { address, payoutCount: Number(payoutCount) }
 }

@@ -23,7 +23,7 @@ import { coordinatorAbi, operatorAbi, routerAbi } from '../../../../bricks/kit/r
 import { requestsAbi } from '../../../contracts/abi.gen'
 import { requestsBytecode } from '../../../contracts/bytecode.gen'
 import { SAMPLE_CONSUMERS, SAMPLE_CRE_WORKFLOW, SAMPLE_FUNCTIONS_SOURCE, SAMPLE_JOB_ID } from '../../../contracts/sample-addresses'
-import { sampleCreReceiverAbi, sampleFunctionsConsumerAbi, sampleUpkeepAbi } from '../../../contracts/samples/abi.gen'
+import { sampleCreReceiverAbi, sampleFunctionsConsumerAbi, samplePayoutAbi, sampleUpkeepAbi } from '../../../contracts/samples/abi.gen'
 import { firstChain } from '../../../host/start/settings'
 import type { Chain } from '../../../interfaces/chain'
 import { randomnessAddress } from '../../../protocol/settle/answers/answer-contracts'
@@ -71,12 +71,20 @@ beforeAll(async () => {
 }, 60_000)
 afterAll(() => anvil?.stop())
 
-it('creates the samples, Randomness and the demo token in three transactions, once', async () => {
+it('creates the samples, Randomness, the demo token and the payout in four transactions, once', async () => {
   await deploySampleConsumers({ rpcUrl: anvil.url, deployerKey })
-  // The fourth transaction created this test’s router.
-  expect(await chain.nonce(deployer, 'latest')).toBe(4)
+  // The fifth transaction created this test’s router.
+  expect(await chain.nonce(deployer, 'latest')).toBe(5)
   for (const address of [...Object.values(SAMPLE_CONSUMERS), randomnessAddress(chain.settings.id)])
     expect(await chain.code(address)).not.toBe('0x')
+})
+
+it('counts every call of payout(), and emits the count', async () => {
+  const payout = () => send(SAMPLE_CONSUMERS.payout, samplePayoutAbi, 'payout')
+  expect((await read()).payout.payoutCount).toBe(0)
+  await payout()
+  expect(await eventOf(samplePayoutAbi, await payout())).toMatchObject({ eventName: 'PayoutCalled', args: { payoutCount: 2n } })
+  expect((await read()).payout.payoutCount).toBe(2)
 })
 
 it('creates nothing on another chain, where nobody else can create the samples either', async () => {

@@ -1,7 +1,7 @@
 import { concat, getCreate2Address, type Hex, zeroHash } from 'viem'
 import { CREATE2_PROXY } from '../../../contracts/create2-proxy'
 import { SAMPLE_CONSUMERS_CHAIN } from '../../../contracts/sample-addresses'
-import { demoMarketBytecode, sampleConsumersBytecode } from '../../../contracts/samples/bytecode.gen'
+import { demoMarketBytecode, sampleConsumersBytecode, samplePayoutBytecode } from '../../../contracts/samples/bytecode.gen'
 import { createRandomnessCall, randomnessAddress } from '../../../protocol/settle/answers/answer-contracts'
 import { createDeployClient, type DeployerOptions, withChainFaults } from '../deploy'
 import { deployProxied, type Obstacle, type ProxiedContract } from '../proxied-contracts'
@@ -12,7 +12,7 @@ const proxied = (name: string, bytecode: Hex): ProxiedContract => ({
   call: { to: CREATE2_PROXY, data: concat([zeroHash, bytecode]) },
 })
 
-/** The contract whose constructor creates all sample consumers, in one transaction. */
+/** The contract whose constructor creates all sample consumers except the payout, in one transaction. */
 export const sampleConsumers = (): ProxiedContract => proxied('the sample consumers', sampleConsumersBytecode)
 
 /** The factory whose constructor creates the demo token, its pools and the demo vault, in one transaction. */
@@ -35,6 +35,7 @@ export async function deploySampleConsumers(options: DeployerOptions): Promise<O
   return (
     (await deployProxied(options, sampleConsumers())) ??
     (await deployProxied(options, localRandomness())) ??
-    deployProxied(options, demoMarket())
+    (await deployProxied(options, demoMarket())) ??
+    deployProxied(options, proxied('the sample payout', samplePayoutBytecode))
   )
 }
