@@ -34,5 +34,6 @@ export const EMPTY_COMPILED: Compiled = {
     nodes: {},
   },
   views: {},
+  problems: [],
   worst: new Map(),
 }

@@ -76,5 +76,6 @@ export function compileUnion(before: Graph, after: Graph, catalogue: Parameters<
 export const withoutDiagnostics = (compiled: Compiled): Compiled => ({
   ...compiled,
   result: { ...compiled.result, diagnostics: [] },
+  problems: [],
   worst: new Map(),
 })
