@@ -186,6 +186,7 @@ export { type Catalogue, catalogueOf, explainPortMismatch, findBrick, newestBric
 export { bricksNeeded } from './workflow/compile/typed-inputs'
 export { portsOf } from './workflow/compile/typed-inputs/read-input'
 export { movedPaths } from './workflow/compile/uncompared/check-uncompared'
+export { brickLabel, toBrickName } from './workflow/graph/brick-label'
 export { bypass, wiresPassing } from './workflow/graph/bypass'
 export { adoptDefinitions, isSameDefinition } from './workflow/graph/custom/adopt'
 export {
@@ -233,6 +234,7 @@ export {
   targetFieldOf,
 } from './workflow/graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './workflow/graph/parse-graph'
+export { portLabel } from './workflow/graph/port-label'
 export { requestsIn } from './workflow/graph/requests'
 export { isRow, MAX_ROWS, ROWS, repeatOf } from './workflow/graph/rows'
 export { sampleKeyOf, sampleKeysOf } from './workflow/graph/sample-keys'

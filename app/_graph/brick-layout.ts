@@ -1,5 +1,5 @@
 import { type Brick, type BrickKind, type BrickRow, lacksRequiredSetting, outputTypes, readSettings } from '@/bricks/kit'
-import { type GraphNode, inputValues, type NodeView } from '@/engine/core'
+import { brickLabel, type GraphNode, inputValues, type NodeView } from '@/engine/core'
 import { definitionOf, hasKind, inputsOf } from './custom-bricks'
 import type { Point } from './geometry'
 import type { Zone } from './marks/zone-mark'
@@ -124,7 +124,7 @@ export function brickLayoutOf(
   const portsHeight = portRows > 0 ? 2 * SIZE.pad + portRows * SIZE.port : 0
   const branches = signalsOut.length > 1 ? SIZE.branches : 0
   const height = portsTop + portsHeight + branches + (ran ? SIZE.footer : 0)
-  const title = brick?.title ?? node.brick
+  const title = brickLabel(node, brick)
   const subtitle = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
   const namesOf = (ports: typeof outputs) => ports.map((port) => (definition ? port.title : port.id))
   // Three spaces reserve room for the badge that marks a custom brick.

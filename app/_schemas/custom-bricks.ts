@@ -22,7 +22,10 @@ export const customBrickListQuery = z.object({
     .string()
     .regex(/^phat\.graph\/\d{1,4}$/, 'Use a format such as phat.graph/3.')
     .default(GRAPH_FORMAT_2)
-    .meta({ description: 'The newest file format that the caller reads. Custom bricks with a table need phat.graph/3.' }),
+    .meta({
+      description:
+        'The newest file format that the caller reads. Custom bricks with a table need phat.graph/3, and those with a named brick phat.graph/4.',
+    }),
 })
 /** `GET custom-bricks`. */
 export const customBrickListSchema = z.object({ bricks: z.array(customBrickSchema) })

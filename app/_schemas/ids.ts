@@ -40,7 +40,7 @@ export const graphInput = z
     })
     return z.NEVER
   })
-  .meta({ description: 'A graph file, phat.graph/1 to phat.graph/3.', schemaOf: 'graph' })
+  .meta({ description: 'A graph file, phat.graph/1 to phat.graph/4.', schemaOf: 'graph' })
 
 export { type Graph, graphSchema }
 

@@ -27,6 +27,7 @@ interface GraphNode {
   version: number
   config: Record<string, Json>
   position: Position
+  name?: string
   disabled?: true
 }
 
@@ -80,7 +81,7 @@ type Colour = 'grey' | 'blue' | 'green' | 'amber' | 'red' | 'violet'
 
 /** The contents of a workflow file, as the editor, the command line and the HTTP API read it. */
 export interface Graph {
-  format: 'phat.graph/1' | 'phat.graph/2' | 'phat.graph/3'
+  format: 'phat.graph/1' | 'phat.graph/2' | 'phat.graph/3' | 'phat.graph/4'
   name: string
   nodes: GraphNode[]
   wires: Wire[]

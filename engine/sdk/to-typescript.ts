@@ -14,7 +14,7 @@ const RESERVED = `anyBrick arguments async await break bricks case catch class c
   private protected public require return static super switch this throw true try typeof undefined var void while with workflow yield`
 
 /**
- * Returns a TypeScript module whose default export compiles to the same bundle as `workflow`. It keeps targets, parameters and custom bricks,
+ * Returns a TypeScript module whose default export compiles to the same bundle as `workflow`. It keeps names, targets, parameters and custom bricks,
  * and leaves out positions, notes, groups and pins. A graph that the builder cannot express, such as one with a cycle, is printed as an
  * object.
  * @throws {TypeError} if `workflow` is not a graph.
@@ -59,7 +59,9 @@ export function toTypeScript(workflow: WorkflowSource): string {
     const inputs = { ...rawInputValues(node), ...Object.fromEntries(wired) }
     const args = Object.keys(inputs).length > 0 ? [settings, inputs] : Object.keys(settings).length > 0 ? [settings] : []
     const start = `${variables.has(node.id) ? `const ${variables.get(node.id)} = ` : ''}flow.add(${printValue(node.id)}, `
-    return `${start}${printCall(factoryOf(node), args, start.length)}${node.disabled ? ', { disabled: true }' : ''})`
+    const options = { ...(node.name !== undefined && { name: node.name }), ...(node.disabled && { disabled: true }) }
+    const end = Object.keys(options).length > 0 ? `, ${printValue(options)})` : ')'
+    return `${start}${printCall(factoryOf(node), args, start.length)}${end}`
   })
 
   const metadata = { ...(summary && { summary }), ...(tags.length > 0 && { tags }) }

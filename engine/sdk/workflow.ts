@@ -1,6 +1,6 @@
 import { adoptDefinitions } from '../workflow/graph/custom/adopt'
 import { allNodeIds, expandGraph } from '../workflow/graph/custom/expand'
-import { emptyGraph, type GraphNode, graphNodeSchema, type Wire } from '../workflow/graph/graph'
+import { emptyGraph, type GraphNode, graphNodeSchema, type Wire, withOldestFormat } from '../workflow/graph/graph'
 import { INPUT_VALUES } from '../workflow/graph/input-values'
 import { withParameters } from '../workflow/graph/parameters/apply-parameters'
 import { explainMisfit, readBinding, sameJson } from '../workflow/graph/parameters/write-parameters'
@@ -17,7 +17,8 @@ export interface Workflow {
   /**
    * Adds a brick, and returns its outputs. The id is part of the bundle, so changing it changes the bundle id. A disabled brick is left out of
    * the bundle, and passes its input through, so its outputs are untyped. Without `position`, a brick is placed to the right of its sources.
-   * @throws {TypeError} if the id is invalid or taken, or an input is neither text nor an output of this workflow.
+   * `name` is shown instead of the brick’s title, has at most 60 characters, and is not part of the bundle.
+   * @throws {TypeError} if the id is invalid or taken, the name is invalid, or an input is neither text nor an output of this workflow.
    *
    * @example
    * const oracle = flow.add('oracle', bricks.priceOracle.v5({ pair: 'ETH/USD' }, { run: trigger.run }))
@@ -25,7 +26,7 @@ export interface Workflow {
   add<Outputs, Disabled extends boolean = false>(
     id: string,
     brick: Brick<Outputs>,
-    options?: { disabled?: Disabled; position?: Position },
+    options?: { disabled?: Disabled; position?: Position; name?: string },
   ): [Disabled] extends [true] ? NonNullable<Brick['~outputs']> : Outputs
   /**
    * Sets where a settle brick writes. For a brick inside a custom brick, pass its id in the bundle.
@@ -86,9 +87,11 @@ export function workflow(name: string, { summary = '', tags = [] }: { summary?: 
   }
 
   return {
-    add(id, brick, { disabled, position } = {}) {
+    add(id, brick, { disabled, position, name: brickName } = {}) {
       const [issue] = graphNodeSchema.shape.id.safeParse(id).error?.issues ?? []
       if (issue) throw new TypeError(`“${id}” is not a valid brick id. ${issue.message}`)
+      const [nameIssue] = brickName === undefined ? [] : (graphNodeSchema.shape.name.safeParse(brickName).error?.issues ?? [])
+      if (nameIssue) throw new TypeError(`The name of “${id}” is not valid. ${nameIssue.message}`)
       if (graph.nodes.some((node) => node.id === id)) throw new TypeError(`The workflow already has a brick “${id}”. Choose another id.`)
       if (typeof brick?.id !== 'string') throw new TypeError(`“${id}” needs a brick with its settings, such as bricks.manual.v1().`)
       const { wires, values } = readInputs(id, brick.inputs)
@@ -99,6 +102,7 @@ export function workflow(name: string, { summary = '', tags = [] }: { summary?: 
         version: brick.version,
         config: copyJson({ ...brick.settings, ...(values.length > 0 && { [INPUT_VALUES]: Object.fromEntries(values) }) }),
         position: position ? { x: position.x, y: position.y } : freePosition(graph.nodes, wires),
+        ...(brickName !== undefined && { name: brickName }),
         ...(disabled && { disabled: true }),
       }
       graph = { ...(adopted?.graph ?? graph), nodes: [...graph.nodes, node], wires: [...graph.wires, ...wires] }
@@ -130,7 +134,7 @@ export function workflow(name: string, { summary = '', tags = [] }: { summary?: 
       parameters.push(parameter)
     },
 
-    toJSON: () => copyJson(withParameters(graph, parameters)),
+    toJSON: () => copyJson(withParameters(withOldestFormat(graph), parameters)),
   }
 }
 

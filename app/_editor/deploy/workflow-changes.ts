@@ -24,12 +24,12 @@ export function listWorkflowChanges(before: Graph, after: Graph, catalogue: Cata
   })
 }
 
-/** Drops what is not deployed (layout, notes, pins) and fills in defaults, so that an unset setting is compared by its real value. */
+/** Drops what is not deployed (layout, names, notes, pins) and fills in defaults, so that an unset setting is compared by its real value. */
 function normalize({ nodes, wires }: Graph, catalogue: Catalogue): Graph {
   return {
     ...emptyGraph(),
     wires,
-    nodes: nodes.map((node) => {
+    nodes: nodes.map(({ name: _name, ...node }) => {
       const brick = findBrick(catalogue, node.brick, node.version)
       const settings = brick && readSettings(brick, node.config).data
       const config = settings ? configSchema.parse(JSON.parse(JSON.stringify(settings))) : node.config

@@ -91,7 +91,7 @@ describe('the clipboard', () => {
     expect(readPasted(text)).toMatchObject({ ok: true, graph: { name: 'Feed' } })
     expect(readPasted('just words')).toBeUndefined()
     expect(readPasted('{"a": 1}')).toBeUndefined()
-    expect(readPasted('{"format":"phat.graph/4"}')).toMatchObject({ ok: false, diagnostics: [{ code: 'newer_format' }] })
+    expect(readPasted('{"format":"phat.graph/5"}')).toMatchObject({ ok: false, diagnostics: [{ code: 'newer_format' }] })
   })
 
   it('duplicates with the wires among the copies', () => {

@@ -83,9 +83,9 @@ function reachedFromTriggers(graph: Graph, catalogue: Catalogue): Set<string> {
 function textsOf(searchContext: SearchContext, node: GraphNode): string[] {
   const { graph, catalogue } = searchContext
   return [
-    ...[node, ...bricksInside(graph, node.id)].flatMap(({ id, brick, version, config }) => {
+    ...[node, ...bricksInside(graph, node.id)].flatMap(({ id, name = '', brick, version, config }) => {
       const { title = '', summary = '' } = findBrick(catalogue, brick, version) ?? {}
-      return [id, brick, title, summary, ...leaves(config)]
+      return [id, name, brick, title, summary, ...leaves(config)]
     }),
     ...(graph.meta.groups ?? []).filter(({ nodes }) => nodes.includes(node.id)).map(({ name }) => name),
     ...notesBeside(searchContext, node).map(({ text }) => text),

@@ -17,7 +17,7 @@ describe('pasted text', () => {
   })
   it('says what is wrong with malformed, oversized and newer input', () => {
     expect(codeOf('hello')).toBe('not_json')
-    expect(codeOf('{"format":"phat.graph/4"}')).toBe('newer_format')
+    expect(codeOf('{"format":"phat.graph/5"}')).toBe('newer_format')
     expect(codeOf('{"a":1}')).toBe('not_a_graph')
     expect(codeOf(`{"x":"${'a'.repeat(1_000_001)}"}`)).toBe('too_large')
     expect(codeOf('https://bricks.example/s#v1.AAAA')).toBe('bad_share')

@@ -2,7 +2,7 @@ import { formatSetting } from '@/app/_format/format-setting'
 import { formatParameter } from '@/app/_graph/custom-bricks'
 import { outlineOf } from '@/app/_graph/previews/outline'
 import type { GraphDescription } from '@/app/_schemas'
-import { type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, ID_PREFIX, ROWS } from '@/engine/core'
+import { brickLabel, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, ID_PREFIX, ROWS } from '@/engine/core'
 import { formFields } from '../inspector/schema-fields'
 
 type Settings = GraphDescription['settings'][string]
@@ -17,7 +17,7 @@ export function describeGraph(packed: Graph, catalogue: Catalogue): GraphDescrip
         const schema = brick && formFields(brick).find((field) => field.name === name)?.schema
         return { name, title: schema?.title ?? name, text: formatSetting(value, { schema, path: [name], multiline: true }) }
       })
-      return { id: node.id, title: brick?.title ?? node.brick, settings }
+      return { id: node.id, title: brickLabel(node, brick), settings }
     }),
     ...[...instances].map(([id, { node, definition }]) => {
       const settings = configOf(node).map(([name, value]): Settings[number] => {
@@ -26,7 +26,7 @@ export function describeGraph(packed: Graph, catalogue: Catalogue): GraphDescrip
         const parameter = definition.parameters.find((one) => one.name === name)
         return { name, title: parameter?.label || name, text: parameter ? formatParameter(parameter, value) : formatSetting(value) }
       })
-      return { id, title: definition.name, settings }
+      return { id, title: node.name ?? definition.name, settings }
     }),
   ]
   return {

@@ -1,21 +1,11 @@
 import { useCallback } from 'react'
-import { type Catalogue, expandGraph, findBrick, findDefinition, type Graph, instanceName, instancesAround } from '@/engine/core'
+import { type Catalogue, expandGraph, type Graph, instancesAround } from '@/engine/core'
+import { brickTitle } from '../deploy/brick-title'
 import { useEditor } from '../state/context'
 import type { EditorState } from '../state/store'
 
 /** Names a brick by its id in the bundle. One inside a custom brick is named with its path, such as “ERC-20 balance › EVM read”. */
-export function stepName(graph: Graph, catalogue: Catalogue, id: string): string {
-  const expansion = expandGraph(graph)
-  const around = instancesAround(expansion, id)
-  const node = (around.at(-1) ?? graph).nodes.find((one) => one.id === id)
-  if (!node) return id
-  const title =
-    around.at(-1)?.rows?.get(id)?.key ??
-    findDefinition(graph.meta.definitions, node)?.name ??
-    findBrick(catalogue, node.brick, node.version)?.title ??
-    node.brick
-  return [...around.map((instance) => instanceName(expansion, instance)), title].join(' › ')
-}
+export const stepName = (graph: Graph, catalogue: Catalogue, id: string): string => brickTitle(graph, catalogue, id) ?? id
 
 /** Returns {@link stepName} for the graph shown. */
 export function useStepName(): (id: string) => string {

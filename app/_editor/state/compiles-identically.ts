@@ -1,7 +1,7 @@
 import type { Graph } from '@/engine/core'
 
 /**
- * Whether two graphs compile to the same result, because they differ only in positions and names. It is cheap, since edits share unchanged
+ * Whether two graphs compile to the same result, because they differ only in positions and the workflow’s name. It is cheap, since edits share unchanged
  * objects.
  */
 export function compilesIdentically(a: Graph, b: Graph): boolean {
@@ -19,6 +19,7 @@ export function compilesIdentically(a: Graph, b: Graph): boolean {
           node.id === other.id &&
           node.config === other.config &&
           node.brick === other.brick &&
+          node.name === other.name &&
           node.disabled === other.disabled &&
           node.version === other.version)
       )

@@ -23,6 +23,7 @@ export const conflictTexts = {
     whole: () => 'workflow',
     removed: (brick: string) => `${brick}: removed or changed`,
     brick: (brick: string) => `${brick}: brick type`,
+    'brick-name': (brick: string) => `${brick}: name`,
     setting: (brick: string, path: string) => `${brick}: ${path}`,
     wire: (brick: string, path: string) => `${brick}: wire into ${path}`,
     targets: (brick: string) => `${brick}: write targets`,

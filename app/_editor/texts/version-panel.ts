@@ -95,6 +95,7 @@ export const changeTexts = {
   replaced: (before: string, after: string) => `${before} replaced by ${after}`,
   newVersion: (what: string, n: number) => `${what} changed to version ${n}`,
   settings: (what: string, n: number) => `${what}: ${count(n, 'setting')} changed`,
+  named: (what: string, before: string | undefined) => (before === undefined ? `${what} named` : `“${before}” renamed to ${what}`),
   off: (what: string) => `${what} disabled`,
   on: (what: string) => `${what} enabled`,
   targets: (what: string) => `Targets of ${what} changed`,

@@ -1,6 +1,6 @@
 import type { TemplateSummary } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { compile, dependsOnOneSource, GRAPH_FORMAT, type Graph, makeBundle } from '@/engine/core'
+import { compile, dependsOnOneSource, type Graph, makeBundle } from '@/engine/core'
 import { templateKeywords, templateListings } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { flattenTemplate } from './flatten-template'
@@ -18,7 +18,7 @@ export interface Template extends TemplateSummary {
 export function describeTemplate(slug: string, source: Graph): Template {
   const { graph, parameters } = flattenTemplate(source)
   const { compiled, diagnostics } = compile(source, catalogue, { deploying: true })
-  if (graph.format !== GRAPH_FORMAT) throw new Error(diagnostics[0]?.message)
+  if (graph.meta.definitions || graph.meta.parameters) throw new Error(diagnostics[0]?.message)
   const brickIds = graph.nodes.map(({ brick }) => brick)
   const { summary, tags, targets } = graph.meta
   const { topics = [] } = templateListings.find((one) => one.slug === slug) ?? {}

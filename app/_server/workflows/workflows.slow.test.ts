@@ -230,7 +230,7 @@ describe('a request that is not as described', () => {
     expect([status, body.code, body.errors?.[0]?.path]).toEqual([400, 'bad_request', 'revision'])
   })
   test('carries the graph parser’s own code', async () => {
-    const { body } = await ask<Problem>(create, { method: 'POST', body: { graph: { format: 'phat.graph/4' } } })
+    const { body } = await ask<Problem>(create, { method: 'POST', body: { graph: { format: 'phat.graph/5' } } })
     expect([body.status, body.code]).toEqual([400, 'newer_format'])
   })
   test('is not read to its end when it is too long', async () => {

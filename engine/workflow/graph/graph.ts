@@ -7,14 +7,26 @@ export const GRAPH_FORMAT = 'phat.graph/1'
 export const GRAPH_FORMAT_2 = 'phat.graph/2'
 /** The format of a graph with a custom brick that is repeated for the rows of a table. */
 const GRAPH_FORMAT_3 = 'phat.graph/3'
+/** The format of a graph in which a brick has a name. */
+const GRAPH_FORMAT_4 = 'phat.graph/4'
 /** The formats that this release reads, oldest first. */
-export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3] as const
+export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3, GRAPH_FORMAT_4] as const
 /** The newest format that this release reads. */
-export const NEWEST_GRAPH_FORMAT = GRAPH_FORMAT_3
+export const NEWEST_GRAPH_FORMAT = GRAPH_FORMAT_4
 /** The most bricks a graph may hold. */
 export const MAX_NODES = 2000
 /** The most bytes a graph file may have. */
 export const MAX_GRAPH_BYTES = 1_000_000
+/** The most characters in the name of a brick. */
+export const MAX_BRICK_NAME_LENGTH = 60
+/** The ranges of a character class for what a brick’s name must not contain: control characters, line breaks and bidirectional overrides. */
+export const NOT_IN_BRICK_NAME = '\\u0000-\\u001f\\u007f-\\u009f\\u2028-\\u202e\\u2066-\\u2069'
+
+const brickName = z
+  .string()
+  .max(MAX_BRICK_NAME_LENGTH)
+  .regex(new RegExp(`^(?=.*\\S)[^${NOT_IN_BRICK_NAME}]+$`), 'Use one line of text that is not blank.')
+  .meta({ description: 'Shown instead of the brick’s title. Never part of a bundle. A graph with a name has the format phat.graph/4.' })
 
 const nodeId = z
   .string()
@@ -29,13 +41,14 @@ const positionSchema = z.strictObject({ x: z.number(), y: z.number() })
 export const PART_COLOURS = ['grey', 'blue', 'green', 'amber', 'red', 'violet'] as const
 const colour = z.enum(PART_COLOURS)
 
-/** A brick on the canvas. `position` never reaches the bundle. */
+/** A brick on the canvas. `position` and `name` never reach the bundle. */
 export const graphNodeSchema = z.strictObject({
   id: nodeId,
   brick: z.string().min(1).max(64),
   version: z.int().min(1),
   config: z.record(z.string(), z.json()),
   position: positionSchema,
+  name: brickName.exactOptional(),
   disabled: z
     .literal(true)
     .exactOptional()
@@ -215,10 +228,21 @@ export function withReusables(
   }: Pick<Graph['meta'], 'parameters' | 'definitions'> = {},
 ): Graph {
   const { parameters: _parameters, definitions: _definitions, ...meta } = graph.meta
-  const format = parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT
-  return {
+  return withOldestFormat({
     ...graph,
-    format: definitions.some(({ repeat }) => repeat) ? GRAPH_FORMAT_3 : format,
     meta: { ...meta, ...(parameters.length > 0 ? { parameters } : {}), ...(definitions.length > 0 ? { definitions } : {}) },
-  }
+  })
+}
+
+/** Sets a graph’s format to the oldest that can hold it. Returns the same graph if it has that format. */
+export function withOldestFormat(graph: Graph): Graph {
+  const format = oldestFormatOf(graph)
+  return format === graph.format ? graph : { ...graph, format }
+}
+
+function oldestFormatOf({ nodes, meta: { parameters = [], definitions = [] } }: Graph): Graph['format'] {
+  const hasName = ({ name }: GraphNode) => name !== undefined
+  if (nodes.some(hasName) || definitions.some((definition) => definition.nodes.some(hasName))) return GRAPH_FORMAT_4
+  if (definitions.some(({ repeat }) => repeat)) return GRAPH_FORMAT_3
+  return parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT
 }

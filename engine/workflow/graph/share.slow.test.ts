@@ -97,7 +97,7 @@ describe('share links', () => {
         meta: { summary: 'why', tags: [], targets: {} },
       }) ?? ''
     expect(codeOf(payload.slice(0, -9))).toBe('bad_share')
-    expect(codeOf('v4.abc')).toBe('newer_share')
+    expect(codeOf('v5.abc')).toBe('newer_share')
     const deep = `["",["x"],[[0,0,0,0,{"a":${'['.repeat(3000)}${']'.repeat(3000)}}]],[],[],{}]`
     expect(codeOf(`v1.${Buffer.from(deflateSync(strToU8(deep))).toString('base64url')}`)).toBe('bad_share')
     expect(codeOf('hello')).toBe('bad_share')

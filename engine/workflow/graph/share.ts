@@ -16,7 +16,9 @@ const compactSchema = z.tuple([
   z.string(),
   z.array(z.union([z.string(), z.tuple([z.string(), z.int()])])),
   z.array(
-    z.tuple([z.string(), z.int().min(0), z.number(), z.number()]).rest(z.union([z.record(z.string(), z.json()), z.literal(DISABLED)])),
+    z
+      .tuple([z.string(), z.int().min(0), z.number(), z.number()])
+      .rest(z.union([z.record(z.string(), z.json()), z.literal(DISABLED), z.string()])),
   ),
   z.array(z.string()),
   z.array(z.tuple([end, z.int().min(0), end, z.int().min(0)])),
@@ -76,13 +78,14 @@ function compact({ name, nodes, wires, meta: { pins: _pins, samples: _samples, .
   const bricks = new StringTable()
   const ports = new StringTable()
   const index = new Map(nodes.map(({ id }, at) => [id, at]))
-  const nodeEntries = nodes.map(({ id, brick, version, config, position, disabled }): Compact[2][number] => [
+  const nodeEntries = nodes.map(({ id, brick, version, config, position, disabled, name: brickName }): Compact[2][number] => [
     id,
     bricks.add(`${version}:${brick}`),
     Math.round(position.x),
     Math.round(position.y),
     ...(Object.keys(config).length > 0 ? [config] : []),
     ...(disabled ? ([DISABLED] as const) : []),
+    ...(brickName === undefined ? [] : [brickName]),
   ])
   const wireEntries = wires.map(({ from, to }): Compact[4][number] => [
     index.get(from.node) ?? from.node,
@@ -111,8 +114,17 @@ function expand([name, kinds, nodeEntries, ports, wireEntries, meta]: Compact): 
     nodes: nodeEntries.map(([id, kind, x, y, ...rest]) => {
       const entry = kinds[kind]
       const [brick, version] = Array.isArray(entry) ? entry : [entry, 1]
-      const config = rest.find((part) => part !== DISABLED) ?? {}
-      return { id, brick, version, config, position: { x, y }, ...(rest.includes(DISABLED) ? { disabled: true } : {}) }
+      const config = rest.find((part) => typeof part === 'object') ?? {}
+      const brickName = rest.find((part) => typeof part === 'string')
+      return {
+        id,
+        brick,
+        version,
+        config,
+        position: { x, y },
+        ...(brickName !== undefined && { name: brickName }),
+        ...(rest.includes(DISABLED) ? { disabled: true } : {}),
+      }
     }),
     wires: wireEntries.map(([from, fromPort, to, toPort]) => ({ from: portRef(from, fromPort), to: portRef(to, toPort) })),
     meta: meta === 0 ? {} : meta,

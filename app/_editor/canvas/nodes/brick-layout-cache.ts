@@ -50,7 +50,7 @@ export class BrickLayoutCache {
 
 /** Whether two versions of a node look the same, ignoring their position. */
 export const sameBrick = (a: GraphNode, b: GraphNode): boolean =>
-  a === b || (a.id === b.id && a.config === b.config && a.brick === b.brick && a.version === b.version)
+  a === b || (a.id === b.id && a.name === b.name && a.config === b.config && a.brick === b.brick && a.version === b.version)
 
 const sameBricks = (a: Graph, b: Graph): boolean =>
   a.nodes === b.nodes ||

@@ -11,6 +11,7 @@ export interface BrickChange {
   after: GraphNode
   settings: SettingChange[]
   moved: boolean
+  renamed: boolean
   /** Whether this id now belongs to another kind of brick, or to another version of it. */
   replaced: boolean
   /** Whether the brick was disabled or enabled; undefined if neither. */
@@ -79,6 +80,7 @@ function diffBrick(before: GraphNode, after: GraphNode, was: Graph, is: Graph): 
     after,
     settings: before.config === after.config ? [] : diffSettings(before.config, after.config),
     moved: before.position.x !== after.position.x || before.position.y !== after.position.y,
+    renamed: before.name !== after.name,
     replaced: before.brick !== after.brick || before.version !== after.version,
     turned: before.disabled === after.disabled ? undefined : after.disabled ? 'off' : 'on',
     targets: ids.some((one) => !same(at(was.meta.targets, one) ?? [], at(is.meta.targets, one) ?? [])),
@@ -88,8 +90,8 @@ function diffBrick(before: GraphNode, after: GraphNode, was: Graph, is: Graph): 
 }
 
 /** Whether a brick changed in more than its position. */
-export const hasContentChange = ({ settings, replaced, turned, targets, pins }: BrickChange): boolean =>
-  settings.length > 0 || replaced || turned !== undefined || targets || pins
+export const hasContentChange = ({ settings, renamed, replaced, turned, targets, pins }: BrickChange): boolean =>
+  settings.length > 0 || renamed || replaced || turned !== undefined || targets || pins
 
 /** Whether a diff contains no change. */
 export function isSame(diff: GraphDiff): boolean {

@@ -1,5 +1,5 @@
 import { formatParameter } from '@/app/_graph/custom-bricks'
-import { type Catalogue, findBrick, findDefinition, type Graph, type Json, type PortRef } from '@/engine/core'
+import { brickLabel, type Catalogue, findBrick, findDefinition, type Graph, type Json, type PortRef } from '@/engine/core'
 import { changeTexts as texts } from '../../texts/version-panel'
 import { definitionKey } from '../same'
 import { type BrickChange, type GraphDiff, hasContentChange, type PartChanges } from './diff-graphs'
@@ -18,7 +18,7 @@ export interface Change {
   settings: readonly SettingChange[]
 }
 
-/** Returns a brick’s display name: its title, plus its id if another brick has the same title. */
+/** Returns a brick’s label, plus its id if another brick has the same label. */
 export type NameOf = (id: string) => string
 
 /** Names the bricks of several graphs. If an id occurs in more than one, the title in the last graph is used. */
@@ -27,7 +27,7 @@ export function createBrickNamer(catalogue: Catalogue, ...graphs: readonly Graph
     graphs.flatMap(({ nodes, meta }) =>
       nodes.map((node): [string, string] => [
         node.id,
-        findDefinition(meta.definitions, node)?.name ?? findBrick(catalogue, node.brick, node.version)?.title ?? node.brick,
+        node.name ?? findDefinition(meta.definitions, node)?.name ?? brickLabel(node, findBrick(catalogue, node.brick, node.version)),
       ]),
     ),
   )
@@ -115,11 +115,15 @@ export function listParts<T>({ added, removed, changed }: PartChanges<T>, { key,
   ]
 }
 
-function describeBrickChange({ id, before, after, settings, replaced, turned, targets, pins }: BrickChange, nameOf: NameOf): string {
+function describeBrickChange(
+  { id, before, after, settings, renamed, replaced, turned, targets, pins }: BrickChange,
+  nameOf: NameOf,
+): string {
   const what = nameOf(id)
   const phrases = [
     replaced ? (before.brick === after.brick ? texts.newVersion(what, after.version) : texts.replaced(before.brick, what)) : '',
     settings.length > 0 && !replaced ? texts.settings(what, settings.length) : '',
+    renamed ? texts.named(what, before.name) : '',
     turned ? texts[turned](what) : '',
     targets ? texts.targets(what) : '',
     pins ? texts.pins(what) : '',

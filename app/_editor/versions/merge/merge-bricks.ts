@@ -22,6 +22,8 @@ function mergeBrick(threeWay: ThreeWay<GraphNode>, collector: ConflictCollector)
   if (same(base, mine)) return theirs
   const { id } = mine
   const disabled = pick(map(threeWay, (node) => node.disabled))
+  const names = map(threeWay, (node) => node.name)
+  const name = pick(names, () => collector.decide({ key: `brick-name ${id}`, kind: 'brick-name', id, ...names }))
   const kind = map(threeWay, ({ brick, version, config }) => ({ brick, version, config }))
   const replaced = [mine, theirs].some(({ brick, version }) => brick !== base.brick || version !== base.version)
   // Settings belong to one kind of brick, so a replaced brick and its settings are taken from the same side.
@@ -36,7 +38,13 @@ function mergeBrick(threeWay: ThreeWay<GraphNode>, collector: ConflictCollector)
         ),
       }
   // If both sides moved a brick, the local position wins without a conflict.
-  return { id, ...brickAndConfig, position: pick(map(threeWay, ({ position }) => position)), ...(disabled ? { disabled } : {}) }
+  return {
+    id,
+    ...brickAndConfig,
+    position: pick(map(threeWay, ({ position }) => position)),
+    ...(name !== undefined && { name }),
+    ...(disabled ? { disabled } : {}),
+  }
 }
 
 function mergeConfig(threeWay: ThreeWay<GraphNode['config']>, id: string, collector: ConflictCollector): GraphNode['config'] {

@@ -6,6 +6,7 @@ export type MergeConflictKind =
   | 'whole'
   | 'removed'
   | 'brick'
+  | 'brick-name'
   | 'setting'
   | 'wire'
   | 'targets'

@@ -68,9 +68,9 @@ export function instancesAround({ parents }: Pick<Expansion, 'parents'>, id: str
   return parent ? [...instancesAround({ parents }, parent.node.id), parent] : []
 }
 
-/** Names an instance in a path such as “Price feeds › ETH/USD › Median”: a row by its key, and any other by its custom brick. */
+/** Names an instance in a path such as “Price feeds › ETH/USD › Median”: a row by its key, and any other by its label. */
 export const instanceName = ({ parents }: Pick<Expansion, 'parents'>, { node, definition }: Instance): string =>
-  truncate(parents.get(node.id)?.rows?.get(node.id)?.key ?? definition.name, 60)
+  truncate(parents.get(node.id)?.rows?.get(node.id)?.key ?? node.name ?? definition.name, 60)
 
 /** Returns the key of the row that contains a brick, or undefined if the brick is in no table. */
 export const rowKeyOf = (expansion: Pick<Expansion, 'parents'>, id: string): string | undefined =>

@@ -190,12 +190,14 @@ function instantiateRows(
   // Defaults are written too, because unpacking turns them into parameters of the workflow, which must match their settings.
   const shared = Object.fromEntries(filled.flatMap(({ name, default: value }) => (value === undefined ? [] : [[name, value] as const])))
   const rows = new Map<string, Row>()
+  // A row is called by its key, so it does not inherit the table’s name.
+  const { name: _name, ...unnamed } = node
   const nodes = table.rows.map((row): GraphNode => {
     const id = innerId(node, idOfKey(row.key))
     rows.set(id, row)
     const [column, line] = [row.at % ROW_GRID.columns, Math.floor(row.at / ROW_GRID.columns)]
     const position = { x: node.position.x + column * ROW_GRID.x, y: node.position.y + line * ROW_GRID.y }
-    return { ...node, id, config: { ...shared, ...row.values, ...(typed === undefined ? {} : { [INPUT_VALUES]: typed }) }, position }
+    return { ...unnamed, id, config: { ...shared, ...row.values, ...(typed === undefined ? {} : { [INPUT_VALUES]: typed }) }, position }
   })
   const parameters = filled.map(({ name, ...parameter }) => ({
     ...parameter,
