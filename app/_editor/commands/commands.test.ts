@@ -147,7 +147,7 @@ describe('commands', () => {
     expect(elsewhere.getState().history.present).toMatchObject({ nodes: [{ id: 'manual' }, { id: 'http-fetch' }], wires: [{}] })
   })
 
-  it('dry run only a graph that compiles, and deploy only one that writes', () => {
+  it('dry run a graph of which a part is ready, and deploy only a complete one that writes', () => {
     const done: string[] = []
     const store = createEditorStore(bricks, pair())
     expect(runCommand(byId('workflow.dry-run'), contextOf(store, done))).toBe(true)
@@ -156,7 +156,10 @@ describe('commands', () => {
       'Add a brick that writes to a chain or sends a message first.',
     )
     store.getState().commit(addNode(store.getState().history.present, { id: 'median', version: 1 }, { x: 0, y: 0 }))
-    expect(commandDisabledReason(byId('workflow.dry-run'), contextOf(store))).toMatch(/Fix/)
+    expect(commandDisabledReason(byId('workflow.dry-run'), contextOf(store))).toBeUndefined()
+    expect(commandDisabledReason(byId('workflow.deploy'), contextOf(store))).toBeDefined()
+    const withoutTrigger = createEditorStore(bricks, { ...pair(), nodes: pair().nodes.slice(1), wires: [] })
+    expect(commandDisabledReason(byId('workflow.dry-run'), contextOf(withoutTrigger))).toMatch(/^Nothing can run yet\. .*trigger/)
   })
 })
 

@@ -178,7 +178,7 @@ function brickDisabledReason(context: CommandContext): string | undefined {
 
 function selectedStep({ selection, state }: CommandContext): Step | undefined {
   const [only] = selection
-  return state.compiled.result.compiled?.plan.steps.find(({ id }) => outermostId(expandGraph(state.history.present), id) === only)
+  return state.compiled.ready?.compiled?.plan.steps.find(({ id }) => outermostId(expandGraph(state.history.present), id) === only)
 }
 
 const workersDisabledReason = ({ state: { dry } }: CommandContext): string | undefined =>

@@ -8,16 +8,24 @@ const texts = editorTexts.workflow
 
 const hasBricks = ({ graph }: CommandContext): boolean | string => graph.nodes.length > 0 || editorTexts.refusals.addFirst
 
-/** Why the workflow cannot be dry-run, or undefined if it can. */
-export function dryRunDisabledReason({ graph, state }: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
+/** Why the workflow does not compile, or undefined if it does. */
+function incompleteReason({ graph, state }: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
   if (graph.nodes.length === 0) return editorTexts.refusals.addBoth
   const errors = state.compiled.result.diagnostics.filter(({ severity }) => severity === 'error').length
   return errors > 0 ? editorTexts.refusals.fixFirst(errors) : undefined
 }
 
+/** Why no brick of the workflow can be dry-run, or undefined if some can. */
+export function dryRunDisabledReason({ graph, state }: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
+  if (graph.nodes.length === 0) return editorTexts.refusals.addBoth
+  const { ready, problems } = state.compiled
+  if (ready) return undefined
+  return editorTexts.dry.refusals.nothingReady(problems.find(({ severity }) => severity === 'error')?.message ?? '')
+}
+
 /** Why the workflow cannot be deployed, or undefined if it can. */
 export function deployDisabledReason(context: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
-  const missing = dryRunDisabledReason(context)
+  const missing = incompleteReason(context)
   if (missing) return missing
   return context.state.compiled.result.diagnostics.some(({ code }) => code === 'no_settle') ? editorTexts.refusals.addWrite : undefined
 }
@@ -101,7 +109,7 @@ export const publish = defineCommand({
   title: texts.publish,
   group: 'Workflow',
   menus: ['workflow'],
-  when: (context) => dryRunDisabledReason(context) ?? true,
+  when: (context) => incompleteReason(context) ?? true,
   run: ({ state }) => state.set({ overlay: { kind: 'publish' } }),
 })
 

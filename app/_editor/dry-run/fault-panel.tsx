@@ -22,7 +22,7 @@ const TONES = { crash: 'warn', lag: 'warn', lie: 'bad', collude: 'bad', equivoca
 
 /** A payment’s dry run is about its payments, so its workers and faults start folded, unless a fault is set. */
 export function FaultPanel() {
-  const pays = useEditor((state) => state.compiled.result.compiled?.settlements.some(({ account }) => account) ?? false)
+  const pays = useEditor((state) => state.compiled.ready?.compiled?.settlements.some(({ account }) => account) ?? false)
   const hasFaults = useEditor(({ dry }) => KINDS.some((kind) => dry.faults[kind]) || Object.keys(dry.sources).length > 0)
   // Only the first render decides, so that the controls do not fold while they are used.
   const [isFolded] = useState(pays && !hasFaults)

@@ -2,6 +2,7 @@ import { type DryRunOverrides, type DryRunResult, expandGraph, type Graph, outer
 import { toProblem } from '../../_client/api'
 import { showLoadError } from '../../_ui/load-code'
 import { loadMissingBricks } from '../catalogue/load-bricks'
+import { removeNodes } from '../edit/nodes'
 import type { CompletedDryRun, DryRun, DryRunState } from '../state/dry-run'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
@@ -13,7 +14,6 @@ import { leafStepsOf, nextAfter, type PlanSteps, upstreamOf } from './plan-order
 import { addAnswers, addStepEvents } from './progress'
 import { joinResults, reusableOutputs, stillValidSteps } from './reuse-results'
 import { runInThread, type StepEvent } from './run-in-thread'
-import { agreedValue } from './view'
 
 const abortControllers = new WeakMap<EditorStore, AbortController>()
 
@@ -26,33 +26,30 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       () => showLoadError(() => void runDry(store, scope)),
     )
   const { history, dry, compiled, selection, set, announce } = store.getState()
-  if (dry.run.state === 'running') return
+  const { ready } = compiled
+  if (dry.run.state === 'running' || !ready) return
   const texts = editorTexts.dry.said
   const graph = history.present
-  const steps = compiled.result.compiled?.plan.steps ?? []
+  const { steps } = ready.compiled.plan
+  const { leftOut } = ready
+  const blocker = compiled.problems.find(({ severity }) => severity === 'error')
+  const partial = leftOut.size > 0 ? { graph: removeNodes(graph, leftOut).graph, leftOut, blocker } : undefined
   const before = dry.run.state === 'done' ? dry.run : undefined
-  const ran = before ? stillValidSteps(before.graph, graph, steps, before.pause?.ran ?? steps.map(({ id }) => id)) : new Set<string>()
+  const ran = before
+    ? stillValidSteps((before.partial ?? before).graph, graph, steps, before.pause?.ran ?? steps.map(({ id }) => id))
+    : new Set<string>()
   const idsOf = (node: string) => steps.flatMap(({ id }) => (id === node || outermostId(expandGraph(graph), id) === node ? [id] : []))
   const dryRunPlan = planDryRun(scope, steps, ran, dry.pauses, idsOf)
+  if (scope.kind === 'to' && dryRunPlan.wanted.size === 0) return
   const sample = usesSample(scope, before)
   const sampleFlag = sample ? ({ sample } as const) : {}
   const stop = new AbortController()
   abortControllers.set(store, stop)
   const startedAtMs = Date.now()
-  const isWhole = nextAfter(steps, dryRunPlan.wanted) === undefined
-  const firstTab = isWhole && compiled.result.compiled?.settlements.some(({ account }) => account) ? 'calls' : 'workers'
-  const start = () =>
-    set({
-      dry: { ...dry, run: { state: 'running', startedAtMs, graph, progress: {}, answers: new Map(), before, ...sampleFlag } },
-      ...(before ? {} : { aside: 'faults', palette: 'rail' }),
-      panel: store.getState().panel ?? firstTab,
-    })
-  const { canvas } = store.getState()
-  if (canvas && !before) canvas.fitAfter(start)
-  else start()
+  set({ dry: { ...dry, run: { state: 'running', startedAtMs, graph, progress: {}, answers: new Map(), before, ...sampleFlag } } })
   announce(texts.started)
   try {
-    const runContext = { store, graph, steps, dry, stop, sample }
+    const runContext = { store, graph: partial?.graph ?? graph, steps, dry, stop, sample }
     const result = await runPlan(runContext, dryRunPlan, dryRunPlan.kept.size > 0 ? before : undefined)
     if (stop.signal.aborted) return
     const next = nextAfter(steps, dryRunPlan.wanted)
@@ -62,6 +59,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       state: 'done',
       result,
       graph,
+      ...(partial && { partial }),
       seed: dry.seed,
       injected: { faults: dry.faults, sources: dry.sources },
       mocked: mockedSteps(graph, steps, dry.inputs, reused),
@@ -94,9 +92,6 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       state.set({ aside: 'brick' })
     }
     state.set({ dry: { ...state.dry, run, seenBy: hasSelectedWorker ? state.dry.seenBy : undefined } })
-    // The canvas already has room for an agreed value. The message that explains a missing one is larger, so the view is fitted again.
-    const isAgreed = run.state === 'done' && (run.pause !== undefined || agreedValue(run.result) !== undefined)
-    if (!before && !isAgreed) state.canvas?.fitAfter(() => {})
   }
 }
 

@@ -14,7 +14,7 @@ export function SourcesList() {
   const texts = dryRunPanelTexts
   const store = useEditorStore()
   const catalogue = useEditor((state) => state.catalogue)
-  const compiled = useEditor((state) => state.compiled.result.compiled)
+  const compiled = useEditor((state) => state.compiled.ready?.compiled)
   const faults = useEditor((state) => state.dry.sources)
   const result = useEditor(({ dry: { run } }) => (run.state === 'done' ? run.result : undefined))
   const n = useEditor((state) => state.dry.n)

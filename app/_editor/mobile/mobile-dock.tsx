@@ -89,7 +89,7 @@ export function MobileDock({ showsFailure }: { showsFailure: boolean }) {
             onClick={() => {
               setAsList(false)
               const { compiled, set } = store.getState()
-              set({ panel: compiled.result.compiled?.settlements.some(({ account }) => account) ? 'calls' : 'workers' })
+              set({ panel: compiled.ready?.compiled?.settlements.some(({ account }) => account) ? 'calls' : 'workers' })
             }}
           />
         )}

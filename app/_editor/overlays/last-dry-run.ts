@@ -6,7 +6,7 @@ import type { CompletedDryRun, DryRun } from '../state/dry-run'
 /** The status of the last complete dry run for the workflow shown. Calldata from sample data, mock data or injected faults is never passed on. */
 export function lastDryRunOf(run: DryRun, graph: Graph): LastDryRun {
   const last = run.state === 'running' ? run.before : run
-  if (last?.state !== 'done' || last.pause) return { state: 'none' }
+  if (last?.state !== 'done' || last.pause || last.partial) return { state: 'none' }
   const { atMs, result } = last
   if (last.sample) return { state: 'sample', atMs }
   if (last.mocked?.length) return { state: 'mocked', atMs }

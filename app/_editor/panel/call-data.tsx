@@ -39,7 +39,7 @@ function PausedBeforeCalls({ next }: { next: string }) {
 }
 
 function NoCalls({ run }: { run: CompletedDryRun }) {
-  const { effects } = useDryResult(run, useSimulation(run.result, run.graph))
+  const { effects } = useDryResult(run, useSimulation(run))
   const { reason } = run.result
   return (
     <div className="flex flex-col gap-1 p-4 text-sm">
@@ -52,7 +52,7 @@ function NoCalls({ run }: { run: CompletedDryRun }) {
 function Calls({ run, report }: { run: CompletedDryRun; report: NonNullable<DryRunResult['report']> }) {
   const nameOf = useStepName()
   const chainName = useChainName()
-  const simulation = useSimulation(run.result, run.graph)
+  const simulation = useSimulation(run)
   const { writes, effects } = useDryResult(run, simulation)
   const parts = [...writes, ...effects]
   const payments = paymentRowsOf(parts)

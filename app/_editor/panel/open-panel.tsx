@@ -113,7 +113,7 @@ function PausedAt({ next }: { next: string }) {
 /** Shows whether the targets would accept the writes, their fee, and the messages that would be sent. */
 function WouldDo({ run }: { run: CompletedDryRun }) {
   const texts = dryRunPanelTexts
-  const simulation = useSimulation(run.result, run.graph)
+  const simulation = useSimulation(run)
   const { writes: parts, effects } = useDryResult(run, simulation)
   const sent = describeResult(effects)
   const { report, reason } = run.result

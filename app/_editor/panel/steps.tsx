@@ -23,7 +23,7 @@ export function Steps() {
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
   const graph = useEditor((state) => state.history.present)
-  const plan = useEditor((state) => state.compiled.result.compiled?.plan)
+  const plan = useEditor((state) => state.compiled.ready?.compiled?.plan)
   const selection = useEditor((state) => state.selection)
   const nameOf = useStepName()
   const { views, result } = useEditor((state) => state.compiled)

@@ -13,7 +13,7 @@ import { useTokenSymbols } from './use-token-symbols'
 /** Returns what a dry run’s writes would do, and what it would send. A write whose simulated call reverted would fail. */
 export function useDryResult({ result, graph }: CompletedDryRun, simulation: Simulation): { writes: ResultPart[]; effects: ResultPart[] } {
   const catalogue = useEditor((state) => state.catalogue)
-  const compiled = useEditor((state) => state.compiled.result.compiled)
+  const compiled = useEditor((state) => state.compiled.ready?.compiled)
   const symbols = useTokenSymbols(result, graph)
   const { writes, effects } = useMemo(() => {
     const { nodes } = expandGraph(graph).graph

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import type { DryRunResult, Graph } from '@/engine/core'
 import { callApi, type Problem, routes, toProblem } from '../../_client/api'
 import type { SimulatedSlot } from '../../_schemas'
+import type { CompletedDryRun } from '../state/dry-run'
 
 /** The state of the on-chain simulation of a dry run’s writes. */
 export type Simulation =
@@ -43,7 +44,9 @@ function fetchSimulation(result: DryRunResult, graph: Graph): Promise<readonly S
 }
 
 /** Simulates a dry run’s writes against the real targets. No transaction is sent. */
-export function useSimulation(result: DryRunResult, graph: Graph): Simulation {
+export function useSimulation(run: CompletedDryRun): Simulation {
+  const { result } = run
+  const { graph } = run.partial ?? run
   const [simulation, setSimulation] = useState<Simulation>({ state: 'loading' })
   const [tries, setTries] = useState(0)
   useEffect(() => {

@@ -13,7 +13,7 @@ import { useEditor } from '../state/context'
 export function useTokenSymbols({ report }: DryRunResult, graph: Graph): ReadonlyMap<string, string> {
   const catalogue = useEditor((state) => state.catalogue)
   // After an edit, the compiled decimals may not be those of the dry run’s amounts.
-  const compiled = useEditor((state) => (isOutdated(graph, state.history.present) ? undefined : state.compiled.result.compiled))
+  const compiled = useEditor((state) => (isOutdated(graph, state.history.present) ? undefined : state.compiled.ready?.compiled))
   const jobs = useMemo(
     () =>
       [...new Set(report?.slots.flatMap(({ node, safe }) => (safe ? node : [])))].flatMap((node) => {

@@ -6,11 +6,11 @@ import { useSs58Prefix } from './use-chains'
 /** Returns what is needed to format a value of the first agree brick: its port’s name and type, and the SS58 prefix for an account. */
 export function useAgreedFormat(): { name: string | undefined; type: string | undefined; prefix: number | undefined } {
   const run = useEditor((state) => state.dry.run)
-  const { views, result } = useEditor((state) => state.compiled)
+  const { views, result, ready } = useEditor((state) => state.compiled)
   const prefix = useSs58Prefix()
   const agreed = run.state === 'done' ? agreedValue(run.result) : undefined
   // Workers have observed values before an agreement, and also if there is none.
-  const node = agreed?.node ?? result.compiled?.plan.steps.find(({ part }) => part === 'frontier')?.id ?? ''
+  const node = agreed?.node ?? ready?.compiled.plan.steps.find(({ part }) => part === 'frontier')?.id ?? ''
   const name = agreed?.port ?? 'value'
   return { name, type: (views[node] ?? result.nodes[node])?.outputs?.[name], prefix }
 }

@@ -1,9 +1,12 @@
 import { type Catalogue, type CompileResult, compile, type Diagnostic, type Graph, type NodeView } from '@/engine/core'
+import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
 import { listProblems, type Problem } from './problems'
 
 /** The compiler’s result for the current graph. */
 export interface Compiled {
   result: CompileResult
+  /** What a dry run executes. It is undefined if nothing can run. */
+  ready?: ReadyPart | undefined
   /** The compiler’s view of each brick, with its ports. A brick whose settings are temporarily invalid keeps its previous ports. */
   views: Readonly<Record<string, NodeView>>
   /** What the editor shows of the compiler’s findings, in the order of the flow. */
@@ -26,7 +29,8 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   }
   const worst = new Map<string, Diagnostic['severity']>()
   for (const { node, severity } of result.diagnostics) if (node !== undefined && worst.get(node) !== 'error') worst.set(node, severity)
-  return { result, views, problems: listProblems(graph, catalogue, result.diagnostics), worst }
+  const ready = readyPartOf(graph, catalogue, result)
+  return { result, ready, views, problems: listProblems(graph, catalogue, result.diagnostics), worst }
 }
 
 export * as presets from '../catalogue/presets'

@@ -1,6 +1,7 @@
 import type { PortValues, Sighting } from '@/bricks/kit'
 import { DEFAULT_COMMITTEE_SIZE, type DryRunOutcome, type FaultKind, type Graph, type Recording, type SourceFaults } from '@/engine/core'
 import type { WorkerAnswer } from '../dry-run/run-here'
+import type { Problem } from './problems'
 
 /** A brick’s progress during a dry run. */
 export interface BrickProgress {
@@ -25,12 +26,23 @@ export interface Pause {
 /** The worker and source faults that a dry run was made with. */
 export type InjectedFaults = Pick<DryRunState, 'faults' | 'sources'>
 
+/** What a dry run of an unfinished workflow has left out. */
+export interface PartialRun {
+  /** The graph without the bricks that were left out. */
+  graph: Graph
+  leftOut: ReadonlySet<string>
+  /** The first problem at which the run stopped. */
+  blocker: Problem | undefined
+}
+
 /** A dry run whose result is on the canvas. */
 export interface CompletedDryRun {
   state: 'done'
   result: DryRunOutcome
-  /** The graph that ran. */
+  /** The workflow as it was when it ran. */
   graph: Graph
+  /** Present when only the ready part ran. Such a run never counts as a dry run for deploying. */
+  partial?: PartialRun
   seed: string
   atMs: number
   tookMs: number

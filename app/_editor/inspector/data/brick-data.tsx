@@ -65,7 +65,7 @@ export function BrickData({
   const [editing, setEditing] = useState<string>()
   const [item, setItem] = useState<number>()
   const [picked, setPicked] = useState<{ valueLocation: ValueLocation; value: unknown }>()
-  const plan = useEditor((state) => state.compiled.result.compiled?.plan)
+  const plan = useEditor((state) => state.compiled.ready?.compiled?.plan)
   const workflow = useMemo(() => plan && workflowFactsOf(node.id, plan.steps, catalogue), [plan, node.id, catalogue])
   const preview = usePreview(node, brick, inputs, types.inputs, workflow)
 
