@@ -177,6 +177,7 @@ export { findBrickByRef, findBrickToRun, upgradeBareSettings, versionsOf } from 
 export { fittingTargets } from './workflow/compile/checks/check-targets'
 export { type CompileOptions, type CompileResult, compile } from './workflow/compile/compile'
 export { describeAccepted } from './workflow/compile/describe-accepted'
+export { type Frequency, frequenciesOf, isCallOrMessageBrick } from './workflow/compile/frequency'
 export { knownType } from './workflow/compile/instance-views'
 export { mostRunsOf } from './workflow/compile/loops'
 export type { NodeView } from './workflow/compile/node-view'

@@ -2,6 +2,7 @@ import { defineBrick } from '../kit'
 import { checkCondition } from './check'
 import { conditionConfig, OPERATORS, takesRight } from './config'
 import { decide } from './decide'
+import { conditionFlow } from './flow'
 
 export const condition = defineBrick({
   id: 'condition',
@@ -19,6 +20,7 @@ export const condition = defineBrick({
     right: { title: 'Compared with', accepts: ['any'], optional: true, setting: 'right', listsAreJson: true },
   },
   outputs: { true: 'signal', false: 'signal' },
+  flow: conditionFlow,
   check: ({ config, inputs }) => checkCondition(config, inputs),
   summaryPhrase: ({ operator, right }) => `if it ${OPERATORS[operator].words}${takesRight(operator) ? ` ${right}` : ''}`,
   editor: {

@@ -2,11 +2,27 @@ import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import { runSteps } from '../kit/run-steps.fixture'
 import once from '.'
+import v1 from './v1'
 
 it('passes every value until the engine reports a write, and none afterwards', async () => {
   const runs = await runSteps(once, {}, [{ inputs: { value: '0' } }, { inputs: { value: '2' } }])
-  expect(runs.map(({ outputs }) => outputs)).toEqual([{ value: '0' }, { value: '2' }])
+  expect(runs.map(({ outputs }) => outputs)).toEqual([
+    { value: '0', pass: true },
+    { value: '2', pass: true },
+  ])
   const later = await runBrick(once, { inputs: { value: '3' }, state: once.state?.afterWrite?.(runs[1]?.state ?? null, 0) ?? null })
   expect([later.outputs, later.remembered]).toEqual([{}, undefined])
   expect(later.reasons).toEqual([expect.stringContaining('already been written')])
+})
+
+it('signals without a value, and continues from the state of version 1', async () => {
+  expect((await runBrick(once, { inputs: { run: true } })).outputs).toEqual({ pass: true })
+  const state = v1.state?.afterWrite?.(null, 0) ?? null
+  expect((await runBrick(once, { inputs: { run: true }, state })).outputs).toEqual({})
+})
+
+it('passes again from its re-armed state, which it has only if it is set to', async () => {
+  expect(once.state?.rearmedState?.({})).toBeUndefined()
+  const state = once.state?.rearmedState?.({ rearm: true }) ?? null
+  expect((await runBrick(once, { config: { rearm: true }, inputs: { run: true }, state })).outputs).toEqual({ pass: true })
 })

@@ -1,25 +1,33 @@
 import * as z from 'zod'
-import { defineBrick, Fault, formatType } from '../kit'
+import { defineBrick, formatType, type OutputTypes } from '../kit'
+import v1, { PASSED, WRITTEN } from './v1'
 
-/** The state holds no time or value, so that a repeated attempt leaves the same state and supersedes the open item of a failed one. */
-const [PASSED, WRITTEN] = ['passed', 'written']
+const config = z.object({
+  rearm: z.boolean().optional().meta({
+    title: 'Again after the condition was false',
+    widget: 'toggle',
+    description: 'Continues once each time the condition becomes true. A failed run or a missing value does not count as false.',
+  }),
+})
 
-export default defineBrick({
+const once = defineBrick({
   id: 'once',
-  version: 1,
+  version: 2,
   kind: 'state',
   title: 'Only once',
-  summary: 'Passes a value on until it has been written or sent once, and never again.',
-  keywords: ['one time', 'single', 'final', 'result', 'settle', 'first'],
+  summary: 'Lets a call, write or message happen only once, or once each time its condition becomes true.',
+  keywords: ['one time', 'single', 'final', 'result', 'settle', 'first', 'becomes true', 'edge'],
   icon: 'trophy',
   needs: [],
-  config: z.object({}),
-  inputs: { value: { title: 'Value', accepts: ['any'] } },
-  outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json' }),
+  config,
+  inputs: { value: { title: 'Value', accepts: ['any'], optional: true } },
+  outputs: ({ inputs }): OutputTypes => ({ ...(inputs.value && { value: formatType(inputs.value) }), pass: 'signal' }),
   stateful: true,
   state: {
     afterWrite: () => WRITTEN,
+    rearmedState: ({ rearm }) => (rearm ? PASSED : undefined),
     writesOnce: true,
+    countsSignedCalls: true,
     accumulatingOutputs: [],
   },
   flow: {
@@ -27,16 +35,23 @@ export default defineBrick({
     suspendsHeartbeat: true,
     passesValue: () => true,
   },
-  summaryPhrase: () => 'continue unless it has already been written',
-  editor: { subtitle: () => 'Until the first write' },
-  execute({ inputs: { value }, state, remember, explain }) {
-    if (value === undefined) throw new Fault('input_missing', 'No value arrived at Only once.', { remedy: 'Wire a value to it.' })
+  summaryPhrase: ({ rearm }) =>
+    rearm ? 'continue once each time the condition becomes true' : 'continue unless it has already been written',
+  editor: { subtitle: ({ rearm }) => (rearm ? 'Each time it becomes true' : 'Never a second time') },
+  execute({ config, inputs: { value }, state, remember, explain }) {
     if (state === WRITTEN) {
-      explain('The value has already been written or sent once, so this deployment is finished.')
+      explain(describeDone(config.rearm, value !== undefined))
       return {}
     }
     remember(PASSED)
-    explain('this is the first value, and no other will follow it')
-    return { value }
+    explain(config.rearm ? 'the condition has become true' : 'this is the first time, and no other will follow it')
+    return { ...(value !== undefined && { value }), pass: true }
   },
 })
+
+function describeDone(rearms: boolean | undefined, hasValue: boolean): string {
+  if (rearms) return 'This was already done when the condition became true. It is done again once the condition has been false.'
+  return hasValue ? 'The value has already been written or sent once.' : 'This has already been done once.'
+}
+
+export default { ...once, earlier: [v1] }

@@ -22,6 +22,7 @@ export const switchBrick = defineBrick({
   }),
   outputs: ({ config }) => Object.fromEntries([...config.cases.map(({ name }) => name), OTHERWISE].map((name) => [name, 'signal'])),
   check: ({ config, inputs }) => (config.by === 'value' ? checkValueCases(config, inputs.value) : checkFormulaCases(config)),
+  flow: { condition: { lacksValue: ({ cases }, { value }) => value === null && !cases.some(({ when }) => when.includes('null')) } },
   codes: {
     duplicate_case: {
       title: 'Two cases are equal',

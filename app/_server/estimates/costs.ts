@@ -124,7 +124,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     ...(grouped.length > 0 ? [uploadWork(metering, 'group')] : []),
   ])
   // A write behind Only once is paid for once, however many runs there are.
-  const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, outputs }) => (writesOnce ? outputs : []))
+  const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, rearmedState, outputs }) =>
+    writesOnce && rearmedState === undefined ? outputs : [],
+  )
   const countRepeated = (list: readonly Target[]) => list.filter(({ node }) => !once.includes(node)).length
   const [repeated, repeatedInGroup] = [countRepeated(separate), countRepeated(grouped)]
   const paidOnce = [repeatWork(separate.length - repeated, value), groupWorks(grouped.length - repeatedInGroup).values]

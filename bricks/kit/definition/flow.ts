@@ -1,3 +1,4 @@
+import type { PortValues } from '../types/values'
 import type { GateSpec } from './gate'
 import type { HoldSpec } from './hold'
 
@@ -8,6 +9,11 @@ export interface FlowTraits<Config> {
    * before agreement, only that worker abstains.
    */
   stopsRun?: boolean
+  /**
+   * Set if the brick’s signals are conditions on its inputs: one that does not fire is false. `lacksValue` says that the brick chose its
+   * branch for a missing value, so that its conditions are neither true nor false.
+   */
+  condition?: { lacksValue(config: Config, inputs: PortValues): boolean }
   /** Set if the brick exists to handle the faults of the bricks before it. A write that fails on chain is no such fault. */
   catchesFaults?: true
   /**

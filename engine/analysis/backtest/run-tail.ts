@@ -10,6 +10,7 @@ import {
   type WireType,
   writeDecimal,
 } from '../../../bricks/kit'
+import { rearmedStates } from '../../protocol/attest/rearm'
 import { callOf, dueEffects, kindOf, stopReasonOf } from '../../protocol/attest/tail-result'
 import { withWrites, writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { type EvaluateInput, evaluate } from '../../protocol/evaluate/evaluate'
@@ -80,6 +81,7 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, hist
     const { timeMs: nowMs, row, input } = run
     if (source) agreed[source.port] = historyValueAt(history, row, type, guarded?.changed.get(run)?.amount)
     const { traces, remembered } = await evaluate({ program, known, host: {}, nowMs, trigger: input, offChain, state, settled })
+    Object.assign(remembered, rearmedStates(steps, catalogue, traces, state))
     const stopped = stopReasonOf(stops, traces, catalogue)
     const outputs: Output[] = []
     for (const { step, feed } of stopped === undefined ? writes : []) {

@@ -19,6 +19,7 @@ import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { digestOfReport } from './families'
 import { type DueCall, groupWrites } from './group-writes'
 import { skipIdleSteps, withIdleReason } from './idle-tail'
+import { rearmedStates } from './rearm'
 import { releasedRanges } from './releases'
 import type { ReportBody } from './report-digest'
 import { requireRetryTarget, retryInputSchema } from './retry'
@@ -87,6 +88,7 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
     ...(staging?.onStep ? { onStep: staging.onStep } : {}),
   })
   for (const [id, trace] of Object.entries(idle.traces)) if (traces[id]?.state === 'skipped' && !traces[id].because) traces[id] = trace
+  Object.assign(remembered, rearmedStates(steps, catalogue, traces, input.state.values))
   const stopped = stopReasonOf(steps, traces, catalogue)
   if (stopped !== undefined) return { ...buildOutcome(input, withoutWrites(steps, traces, stopped), remembered, [], stopped), traces }
   const calls: DueCall[] = []

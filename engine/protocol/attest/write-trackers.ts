@@ -2,6 +2,7 @@ import type { Brick, Value } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
+import { outputsOf } from '../evaluate/outputs-of'
 import { cachePerPlan } from '../evaluate/per-plan'
 
 /** A step whose brick declares `state.afterWrite`. */
@@ -9,6 +10,11 @@ export interface WriteTracker {
   id: string
   afterWrite: NonNullable<NonNullable<Brick['state']>['afterWrite']>
   writesOnce: boolean
+  /** The state in which the step passes again, if a false condition re-arms it. */
+  rearmedState: Value | undefined
+  countsSignedCalls: boolean
+  /** Whether the workflow has a write or effect that does not depend on the step. */
+  hasOtherOutputs: boolean
   /** The writes that depend on the step or, if there are none, the effects. */
   outputs: string[]
 }
@@ -16,13 +22,28 @@ export interface WriteTracker {
 /** Returns the steps of a plan that must know what was written. `steps` are in run order. */
 export const writeTrackersOf = cachePerPlan((steps, catalogue): readonly WriteTracker[] =>
   steps.flatMap((step) => {
-    const { afterWrite, writesOnce = false } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
+    const {
+      afterWrite,
+      rearmedState,
+      writesOnce = false,
+      countsSignedCalls = false,
+    } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
     if (!afterWrite) return []
     const after = new Set([step.id])
     for (const { id, inputs } of steps) if (Object.values(inputs).some(({ node }) => after.has(node))) after.add(id)
     const idsOf = (wanted: BundleStep['kind']) => steps.flatMap(({ id, kind }) => (kind === wanted && after.has(id) ? id : []))
     const writes = idsOf('settle')
-    return [{ id: step.id, afterWrite, writesOnce, outputs: writes.length > 0 ? writes : idsOf('effect') }]
+    return [
+      {
+        id: step.id,
+        afterWrite,
+        writesOnce,
+        rearmedState: rearmedState?.(step.config),
+        countsSignedCalls,
+        hasOtherOutputs: outputsOf(steps).some((id) => !after.has(id)),
+        outputs: writes.length > 0 ? writes : idsOf('effect'),
+      },
+    ]
   }),
 )
 

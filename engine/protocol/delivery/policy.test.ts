@@ -27,7 +27,12 @@ test.each([
   ['interval deviation feed@S', 'substrate_feed', 'old_nodes'],
   ['interval deviation feed@AS', 'feed feed', 'old_nodes old_nodes'],
   ['interval once feed', 'only_once'],
-  ['interval once call, call', 'only_once stateful_call'],
+  ['interval once-1 call, call', 'only_once stateful_call'],
+  ['interval once call', 'only_once'],
+  ['interval once call, call', 'recorded_call recorded_call', 'old_nodes old_nodes'],
+  ['interval once call, notify', 'recorded_call', 'old_nodes'],
+  ['interval each-time call', 'recorded_call', 'old_nodes'],
+  ['interval read-latest each-time call', 'reads_called_chain'],
   ['interval once feed, deviation feed', 'mined_call feed', 'old_nodes old_nodes'],
   ['interval deviation call', 'mined_call', 'old_nodes'],
   ['interval counter call, feed', 'call_with_feed feed', 'old_nodes old_nodes'],
@@ -79,6 +84,13 @@ test.each([
   ['isRepeatedIfLost', 'deviation feed, dedupe feed, once feed, call', [true, false, false, false]],
 ])('%s of %s', (property, text, expected) => {
   expect(policyOf(`interval ${text}`).writes.map((write) => write[property])).toEqual(expected)
+})
+
+test('a message behind Only once is recorded when it is signed, and the next run still waits for the call beside it', () => {
+  expect(policyOf('interval read-latest once notify, call')).toMatchObject({
+    awaitsRecordedCalls: true,
+    writes: [{ reason: 'reads_called_chain', nextRunAfter: 'final', stateStoredAt: 'signed' }],
+  })
 })
 
 test('older nodes count every feed beside Only once as a call', () => {

@@ -77,6 +77,10 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
     hasFeedWrite: content.settlements.some(({ feed }) => feed),
     writes: targets.map((target) => ({ ...target, isAtMostOnce: !target.isFeed || isOnce(target.node) })),
   }
+  // A run sends its messages even if its writes fail, so a message that must not repeat needs the state to be stored by then.
+  const hasOnceMessage = trackers.some(
+    ({ countsSignedCalls, outputs }) => countsSignedCalls && outputs.some((id) => !content.settlements.some(({ node }) => node === id)),
+  )
   const writes = workflow.writes.map((write): WritePolicy => {
     const reason = reasonOf(write, workflow)
     const isTracked = trackers.some(({ outputs }) => outputs.includes(write.node))
@@ -86,6 +90,7 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
       ...write,
       reason,
       ...DELIVERY_RULES[reason],
+      ...(hasOnceMessage && { stateStoredAt: 'signed' }),
       commitsState: state === 'history' || state === 'guard' || isTracked || reason === 'filtered_feed',
       isLatestValue: write.isFeed || (state === 'last_write' && traits.gated.has(write.node) && !isPayment),
       isRepeatedIfLost: write.isFeed && !traits.counted.has(write.node),
@@ -96,7 +101,9 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
     queue: workflow.isQueued ? (isOrdered ? 'ordered' : 'concurrent') : 'none',
     state,
     awaitsRecordedCalls:
-      state === 'guard' || (nodes !== 'current' && !hasOutbox(workflow)) || writes.some(({ stateStoredAt }) => stateStoredAt === 'final'),
+      state === 'guard' ||
+      (nodes !== 'current' && !hasOutbox(workflow)) ||
+      writes.some(({ reason }) => DELIVERY_RULES[reason].stateStoredAt === 'final'),
     feedOrder: feedOrderOf(content, catalogue),
     writes,
   }
@@ -128,12 +135,19 @@ function reasonOfCall({ node, chain, isFeed }: Write, workflow: Workflow): Deliv
   if (state === 'guard') return 'perform_once'
   if (readsCalledChain(workflow)) return 'reads_called_chain'
   if (hasOutbox(workflow)) return familyOf(chain) === 'evm' ? 'queued' : 'substrate_call'
+  if (!isFeed && familyOf(chain) === 'evm' && recordsCalls(workflow)) return isQueued ? 'queued' : 'recorded_call'
   const once = trackers.find(({ writesOnce, outputs }) => writesOnce && outputs.includes(node))
   if (once && writes.every((other) => !other.isFeed || once.outputs.includes(other.node))) return 'only_once'
   // A call that reverts or cannot be sent must not stop a feed. Unlike a feed’s only write, it can be signed again if it is lost.
   if (!isFeed && familyOf(chain) === 'evm' && writes.some((other) => !other.isAtMostOnce)) return isQueued ? 'queued' : 'call_with_feed'
   return hasFeedWrite || state === 'last_write' ? 'mined_call' : 'stateful_call'
 }
+
+/** Whether waiting for a call would hold up work that does not depend on it, or miss the run in which its condition is false. */
+const recordsCalls = ({ trackers }: Workflow): boolean =>
+  trackers.some(
+    ({ countsSignedCalls, hasOtherOutputs, rearmedState }) => countsSignedCalls && (hasOtherOutputs || rearmedState !== undefined),
+  )
 
 /** Such a workflow could top up a balance twice. Waiting would not change what a queued run reads as of its trigger’s time. */
 function readsCalledChain({ state, isQueued, chainsRead, chainsReadAtHead, writes }: Workflow): boolean {

@@ -13,6 +13,7 @@ export const DELIVERY_RULES = {
   independent: { nextRunAfter: 'start', stateStoredAt: 'signed' },
   feed: { nextRunAfter: 'signed', stateStoredAt: 'signed' },
   call_with_feed: { nextRunAfter: 'signed', stateStoredAt: 'signed' },
+  recorded_call: { nextRunAfter: 'signed', stateStoredAt: 'signed' },
   queued: { nextRunAfter: 'sent', stateStoredAt: 'signed' },
   filtered_feed: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
   substrate_feed: { nextRunAfter: 'mined', stateStoredAt: 'mined' },
@@ -27,6 +28,9 @@ export const DELIVERY_RULES = {
 } as const satisfies Record<string, DeliveryRule>
 
 export type DeliveryReason = keyof typeof DELIVERY_RULES
+
+/** Whether a scheduled call counts as made once it is signed, so that no later run waits for it. */
+export const isOutboxCall = (reason: DeliveryReason): boolean => reason === 'call_with_feed' || reason === 'recorded_call'
 
 /** Returns the rule of a run that makes all of these writes. A run without a write stores its state when it ends. */
 export function strictestRule(writes: readonly DeliveryRule[]): DeliveryRule {

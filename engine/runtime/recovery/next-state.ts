@@ -1,6 +1,7 @@
 import type { MemberTask } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { effectsHash } from '../../protocol/attest/evaluate-tail'
+import { isOutboxCall } from '../../protocol/delivery/rules'
 import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
@@ -56,7 +57,7 @@ export async function findNextState(
 function isInOutbox({ catalogue }: RuntimeDeps, { prepared, policy, bundle, outcome, signedAct: { act } }: ReplayedProposal): boolean {
   if (prepared.queue && !policy.awaitsRecordedCalls) return true
   const writes = 'terms' in act ? writePoliciesOf(policyOfVersion(catalogue, { bundle, terms: act.terms }), ...outcome.reports) : []
-  return writes.some(({ reason, isFeed }) => reason === 'call_with_feed' || (prepared.queue && reason === 'queued' && !isFeed))
+  return writes.some(({ reason, isFeed }) => isOutboxCall(reason) || (prepared.queue && reason === 'queued' && !isFeed))
 }
 
 /** Whether the database knows how a run ended, or has what `startingState` needs to find out. */

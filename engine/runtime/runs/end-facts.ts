@@ -98,6 +98,11 @@ export async function isLastWrite(
   const made = [...outcome.reports.flatMap(writesOf).map(({ node }) => node), ...dueEffects(bundle, outcome.traces)]
   const finished = trackers.filter(({ outputs }) => outputs.some((output) => made.includes(output)))
   if (finished.length === 0) return false
+  // A later run may have re-armed the brick since, so the newest state does not show whether this run’s was stored.
+  if (finished.some(({ rearmedState }) => rearmedState !== undefined) && !states) {
+    const snapshot = await store.state(run.deploymentId, outcome.stateVersion + (run.prepared.stateOffset ?? 0))
+    if (snapshot.run === run.id) return true
+  }
   const { values } = states ? { values: outcome.state } : await store.state(run.deploymentId)
   return finished.some(({ id }) => canonicalJson(ownEntryOf(values, id) ?? null) === canonicalJson(ownEntryOf(outcome.state, id) ?? null))
 }

@@ -18,7 +18,7 @@ const SCRIPT = { generics: ['inputs', 'output'], inputs: declared(", 'price'"), 
  * be tracked.
  */
 const PLAIN = `bound chain-threshold change collect counter dedupe deviation ewma http-fetch identical loop max-age mean-trimmed median mode
-  on-failure parse-number pick-one previous price-oracle rate-limit round twap union units`
+  on-failure once parse-number pick-one previous price-oracle rate-limit round twap union units`
 
 /**
  * The rules by brick id. A brick without one keeps its constant ports, and takes and gives any port where it computes them. That is always

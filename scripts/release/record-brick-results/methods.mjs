@@ -34,7 +34,7 @@ export const METHODS = {
   ...Object.fromEntries(
     [
       ...['config', 'inputs', 'permissions', 'limits', 'loop.mostItems', 'stops', 'stateful', 'reads', 'preventsRepeats', 'itemUse'],
-      ...['awaitedInput', 'writesOnce'],
+      ...['awaitedInput', 'writesOnce', 'state.rearmedState', 'state.countsSignedCalls'],
       ...['interface', 'extrinsic', 'onBehalfOf', 'answers'].map((name) => `settle.${name}`),
       ...['precedesSettlement', 'overwrites', 'answer.withinMs'].map((name) => `effect.${name}`),
       ...['witness', 'trustsGateway', 'freshMs', 'punctual', 'missed', 'watch'].map((name) => `trigger.${name}`),

@@ -40,6 +40,10 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
   })
 }
 
+/** A brick that is re-armed lets the same payment through again. */
+const writesOnlyOnce = ({ brick: { state }, config }: ResolvedNode): boolean =>
+  state?.writesOnce === true && (!config || state.rearmedState?.(config) === undefined)
+
 /** Warns unless a payment’s id, or else the deduplication of its message, identifies the work. */
 function checkId(write: ResolvedNode, { ids, allowances }: SettleAccount, nodes: readonly ResolvedNode[]): Diagnostic[] {
   const trace = ({ node }: ResolvedNode, ids: NonNullable<SettleAccount['ids']>) =>
@@ -47,7 +51,7 @@ function checkId(write: ResolvedNode, { ids, allowances }: SettleAccount, nodes:
   function deduplicates(one: ResolvedNode): boolean {
     const keys = one.config && one.brick.state?.storedKeys?.(one.config)
     if (keys) return trace(one, { input: keys.input, ...(keys.format && { field: keys.format }) })?.main.origin === 'field'
-    return one.brick.state?.writesOnce === true
+    return writesOnlyOnce(one)
   }
   const id = ids && trace(write, ids)
   // A stateful script may pass a source’s ids on, or number the rows itself.
@@ -71,7 +75,7 @@ function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], inval
   // A block, like a due time, brings no work of its own, so each run finds the same payment due.
   if (!isScheduled && trigger.brick.trigger?.watch?.(trigger.config).kind !== 'block') return []
   const before = nodesBefore(write, nodes)
-  if (before.some(({ brick }) => brick.state?.preventsRepeats || brick.state?.writesOnce)) return []
+  if (before.some((one) => one.brick.state?.preventsRepeats || writesOnlyOnce(one))) return []
   const issue = { code: 'payment_may_repeat', node: write.node.id }
   // New block reads a chain too, but nothing that a payment changes.
   const sources = isScheduled ? before : before.filter((one) => one !== trigger)

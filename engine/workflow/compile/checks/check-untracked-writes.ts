@@ -25,7 +25,10 @@ export function checkUntrackedWrites(nodes: readonly ResolvedNode[], targets: Gr
     const own = writes.filter(({ before }) => before.includes(tracker))
     return tracker.brick.flow?.hold && own.length > 0 && own.every(({ write }) => isFeed(write))
   }
-  const awaitingDelivery = trackers.filter((tracker) => !countsWhenSigned(tracker))
+  // A call or message that is lost becomes an open item, from which it can be made again. A feed write cannot.
+  const leavesOpenItem = (tracker: ResolvedNode) =>
+    tracker.brick.state?.countsSignedCalls && !writes.some(({ write, before }) => before.includes(tracker) && write.brick.settle?.feed)
+  const awaitingDelivery = trackers.filter((tracker) => !countsWhenSigned(tracker) && !leavesOpenItem(tracker))
   return writes.flatMap(({ write, before }): Diagnostic[] => {
     const tracker = awaitingDelivery.find((one) => !before.includes(one))
     if (!tracker) return []

@@ -1,0 +1,187 @@
+import { afterAll, expect, test } from 'vitest'
+import { startLoopback } from '../../adapters/http/loopback.fixture'
+import { graphOf, type Nodes } from '../../analysis/stress/stress.fixture'
+import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
+import { secondGeneration } from '../testing/second-generation.fixture'
+import { startWatchers } from '../testing/watchers.fixture'
+import { CHAIN, LOGGING, openQueue } from './queue.fixture'
+import { OPERATORS, openQueueSuite } from './queue-suite.fixture'
+
+const VALIDITY_MS = 600_000
+let rainfall: number | undefined
+const source = await startLoopback((_, response) => response.end(JSON.stringify({ rainfall })))
+const messages: string[] = []
+const hook = await startLoopback((request, response) => {
+  messages.push(request.url ?? '')
+  response.end('{}')
+})
+const { coordinator, openItems, pass } = await openQueueSuite({ allow: [source.host, hook.host] }, { finalityLag: 150 })
+const { installation, deps } = coordinator
+const watchers = await startWatchers(deps)
+afterAll(() => watchers.stop().then(() => Promise.all([coordinator.close(), source.close(), hook.close()])))
+
+const call: Nodes[string] = ['contract-write', { mode: 'function', signature: 'pay(uint256 value)' }]
+const feed: Nodes = { out: ['feed-write', { decimals: 0, description: 'Rainfall' }] }
+const BEHIND_ONCE = 'above.true>once.run once.pass>pay.run agree.value>pay.value'
+
+function rainGraph(nodes: Nodes, wires: string) {
+  const reading: Nodes = {
+    fetch: ['http-fetch', { url: source.origin }],
+    rain: ['json-select', { path: '$.rainfall', as: 'decimal' }],
+    agree: ['identical'],
+    above: ['condition', { operator: 'gt', right: '50' }],
+  }
+  return graphOf(
+    { ...reading, ...nodes },
+    `trigger.run>fetch.run fetch.body>rain.json rain.value>agree.value agree.value>above.left ${wires}`,
+  )
+}
+
+/** Deploys “if rainfall is above 50”, followed by `nodes`. The call `pay` reverts until `fix` is called, unless it `isWorking`. */
+async function deploy(nodes: Nodes, wires: string, { isWorking = false, operators = OPERATORS } = {}) {
+  const receiver = await placeReceiver(installation, isWorking ? LOGGING : revertingWith('paused'))
+  const other = await placeReceiver(installation, LOGGING)
+  const targets = {
+    pay: [{ chain: CHAIN, contract: receiver.address }],
+    ...(nodes.other && { other: [{ chain: CHAIN, contract: other.address }] }),
+    ...(nodes.out && { out: [{ chain: CHAIN, contract: 'feed' }] }),
+  }
+  const queue = await openQueue(coordinator, rainGraph(nodes, wires), { ...secondGeneration(operators), validityMs: VALIDITY_MS, targets })
+  async function step() {
+    await queue.step()
+    await watchers.kick(CHAIN)
+  }
+  const after = <Result>(read: () => Promise<Result>) => expect.poll(() => step().then(read), { timeout: 60_000 })
+  const newest = async () => (await queue.runs()).at(-1)
+  async function finalize() {
+    await installation.node?.finalize()
+    return (await queue.runs()).every(({ endedMs }) => endedMs !== null)
+  }
+  async function start(value: number | undefined) {
+    rainfall = value
+    await queue.act('run')
+  }
+  return {
+    ...queue,
+    after,
+    start,
+    fix: () => receiver.setCode(LOGGING),
+    paid: () => queue.paid(receiver.address),
+    paidOther: () => queue.paid(other.address),
+    shows: () => queue.rounds().then((rounds) => rounds.map(({ value }) => value)),
+    /** Runs the workflow with each value, each time until the next run may start. No block becomes final meanwhile. */
+    async rain(...values: (number | undefined)[]) {
+      for (const value of values) {
+        await start(value)
+        await after(newest).toSatisfy((run) => run.letsNextStart || run.endedMs !== null)
+      }
+    },
+    /** Makes blocks final until every run has ended. */
+    settle: () => after(finalize).toBe(true),
+    async expire() {
+      await pass(VALIDITY_MS + 120_000)
+      await installation.node?.finalize()
+    },
+  }
+}
+
+test.each([
+  ['nodes', OPERATORS],
+  ['simulated workers', []],
+])('%s call each time the condition becomes true, before any call is final, and a refused run is not false', async (_, operators) => {
+  const job = await deploy({ once: ['once', { rearm: true }], pay: call }, BEHIND_ONCE, { isWorking: true, operators })
+  await job.rain(60, 61, undefined, 62, 10, 70, 71)
+  expect((await job.runs()).map(({ status }) => status).join(' ')).toBe('settling skipped refused skipped skipped settling skipped')
+  await job.settle()
+  expect(await job.paid()).toEqual([60, 70])
+})
+
+test('a failed call is retried once its contract is fixed, and the feed beside it never waits', async () => {
+  const job = await deploy({ ...feed, once: ['once'], pay: call }, `${BEHIND_ONCE} agree.value>out.value`)
+  await job.rain(10, 60, 61)
+  await job.settle()
+  expect([await job.paid(), await job.shows()]).toEqual([[], [10, 60, 61]])
+  await job.fix()
+  await job.rain(62)
+  await job.after(job.paid).toEqual([60])
+  await job.rain(10, 63)
+  await job.settle()
+  expect([await job.paid(), await job.shows(), await openItems(job)]).toEqual([[60], [10, 60, 61, 62, 10, 63], []])
+})
+
+test('a call that has expired beside a feed stays an open item until the owner has it signed again', async () => {
+  const job = await deploy({ ...feed, once: ['once'], pay: call }, `${BEHIND_ONCE} agree.value>out.value`)
+  await job.rain(60)
+  await job.settle()
+  await job.expire()
+  await job.fix()
+  await job.rain(61)
+  await job.settle()
+  const [item] = await openItems(job)
+  expect([await job.paid(), item]).toMatchObject([[], { run: 1, kind: 'call', can_retry: true }])
+  await job.retry((await job.runs())[0].id, item.slot)
+  await job.settle()
+  await job.rain(62)
+  await job.settle()
+  expect([await job.paid(), await job.shows(), await openItems(job)]).toEqual([[60], [60, 61, 62], []])
+})
+
+test('Send again, the engine’s retry and the next run together call once', async () => {
+  const job = await deploy({ once: ['once'], pay: call }, BEHIND_ONCE)
+  await job.rain(60)
+  await job.fix()
+  await installation.engine.resendReports(installation.owner.key, (await job.runs())[0].id)
+  await job.settle()
+  await job.rain(61)
+  expect([await job.paid(), (await job.runs()).map(({ status }) => status)]).toEqual([[60], ['settled', 'skipped']])
+})
+
+test('the next run makes a workflow’s only call once the failed one has expired', async () => {
+  const job = await deploy({ once: ['once'], pay: call }, BEHIND_ONCE)
+  await job.rain(60)
+  await job.expire()
+  await job.fix()
+  await job.start(61)
+  await job.settle()
+  await job.rain(62)
+  expect([await job.paid(), await openItems(job)]).toEqual([[61], []])
+})
+
+test('two calls under one Condition each keep their own frequency, while one of them fails', async () => {
+  const job = await deploy(
+    { once: ['once'], pay: call, again: ['once', { rearm: true }], other: call },
+    `${BEHIND_ONCE} above.true>again.run again.pass>other.run agree.value>other.value`,
+  )
+  await job.rain(60, 61, 10, 70)
+  await job.settle()
+  await job.fix()
+  await job.after(job.paid).toEqual([60])
+  await job.rain(71)
+  await job.settle()
+  expect([await job.paid(), await job.paidOther(), await openItems(job)]).toEqual([[60], [60, 70], []])
+})
+
+test('a message is sent once although the call beside it fails', async () => {
+  const job = await deploy(
+    { once: ['once'], tell: ['notify', { url: hook.origin, message: 'It rains.' }], pay: call },
+    'above.true>once.run once.pass>tell.run above.true>pay.run agree.value>pay.value',
+    { operators: [] },
+  )
+  await job.rain(60)
+  await job.settle()
+  await job.expire()
+  await job.fix()
+  await job.rain(61, 62)
+  await job.settle()
+  expect([messages.length, await job.paid()]).toEqual([1, [61, 62]])
+})
+
+test('an upgrade from version 1 to version 2 keeps the state', async () => {
+  const byValue = 'above.true>once.run agree.value>once.value once.value>pay.value'
+  const job = await deploy({ once: ['once', {}, 1], pay: call }, byValue, { isWorking: true })
+  await job.start(60)
+  await job.settle()
+  await job.upgrade(rainGraph({ once: ['once'], pay: call }, BEHIND_ONCE))
+  await job.rain(61)
+  expect([await job.paid(), (await job.runs()).at(-1)]).toMatchObject([[60], { version: 2, status: 'skipped' }])
+})
