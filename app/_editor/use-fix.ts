@@ -21,7 +21,7 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
     (fix, onApplied) => {
       // The key must be stored as a secret before the setting can refer to it by name.
       if (fix.kind === 'keep-secret') return store.getState().set({ overlay: { kind: 'keep-secret', fix } })
-      const { history, catalogue } = store.getState()
+      const { history, catalogue, compiled } = store.getState()
       const graph = history.present
       const commitLoaded = (edit: Edit | undefined) =>
         withBricks(store, ['sources', 'jump-limit'], () =>
@@ -34,7 +34,7 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
           ({ replaceWithSources }) => commitLoaded(replaceWithSources(graph, fix)),
           warn,
         )
-      const edit = applyFix(graph, fix, catalogue)
+      const edit = applyFix(graph, fix, catalogue, compiled.views)
       if (!edit || fix.kind !== 'upgrade-node' || !loosensRange(graph, fix)) return commitFix(store, fix, edit, onApplied)
       importOnDemand(() => import('@/engine/workflow/source')).then(({ placeLoosenedRange }) => {
         const placed = placeLoosenedRange(edit.graph, fix.node)

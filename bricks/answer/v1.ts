@@ -62,6 +62,7 @@ export default defineBrick({
   check: ({ config, inputs }) => checkResponse(config, inputs),
   summaryPhrase: ({ protocol }) => (protocol === 'vrf' ? 'deliver the random words to the consumer' : 'answer the consumer'),
   editor: {
+    requiredTrigger: ({ protocol }) => (protocol === 'vrf' ? { brick: 'random-request' } : { brick: 'request', config: { protocol } }),
     subtitle: ({ protocol }) => PROTOCOLS[protocol].title,
     rows: ({ protocol, types, decimals, overheadGas }) => [
       { label: 'Response', value: protocol === 'vrf' ? 'random words' : types.trim() || 'automatic' },

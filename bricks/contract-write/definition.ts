@@ -1,13 +1,15 @@
 import { toFunctionSignature } from 'viem'
 import type * as z from 'zod'
-import { type BrickDefinition, formatCount } from '../kit'
+import { type BrickDefinition, formatCount, type InputPort } from '../kit'
 import { readFunction } from '../kit/abi/write-signature'
 import { acceptedTypes, checkShortTexts } from '../kit/abi/write-text'
+import type { Field } from '../kit/codec/shape'
 import { RESULT_OUTPUTS } from '../kit/definition/write-result'
 import { checkDecimals, checkPayable } from './check'
 import type { CallConfig, contractWriteConfig, version2Config } from './config'
 import { encodeCall, parametersOf } from './encode'
 import { formatSignature } from './format-signature'
+import { isIdOrAmount } from './ids'
 import { layoutOf } from './layout'
 import { unverifiedInputsOf } from './unverified'
 
@@ -29,8 +31,7 @@ export const shared = {
   keywords: ['erc20', 'erc-20', 'transfer', 'mint', 'transaction', 'call', 'ethereum', 'keeper', 'upkeep', 'performupkeep', 'automation'],
   icon: 'file-pen-line',
   needs: [],
-  inputs: (config) =>
-    Object.fromEntries(parametersOf(config).map(({ name, shape }) => [name, { title: name, accepts: acceptedTypes(shape) }])),
+  inputs: (config) => Object.fromEntries(parametersOf(config).map((parameter) => [parameter.name, portOf(config, parameter)])),
   outputs: {},
   check: (context) => checkCall(context, 'warning'),
   summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
@@ -74,6 +75,11 @@ export const shared = {
     call: (context) => ({ data: encodeCall(context), deliveryGas: context.config.deliveryGas }),
   },
 } satisfies Omit<BrickDefinition<CallSchema, never>, 'version' | 'config'>
+
+function portOf({ mode, signature }: CallConfig, parameter: Field): InputPort {
+  const port = { title: parameter.name, accepts: acceptedTypes(parameter.shape) }
+  return isIdOrAmount(mode === 'function' ? signature : '', parameter) ? { ...port, isPayment: true } : port
+}
 
 function nameOf({ mode, signature }: CallConfig): string {
   return mode !== 'function' ? 'onReport' : (/^\s*(?:function\s+)?([\w$]+)/.exec(signature)?.[1] ?? 'a function')

@@ -60,6 +60,7 @@ export const dedupeAt = (version: 1 | 2) =>
     },
     check: ({ config }) => checkPath(config.path),
     summaryPhrase: ({ path }) => `continue if ${path === '' ? 'it' : path} is new`,
+    data: { keyInput: 'value' },
     editor: {
       autoWireHints: { aside: ['isNew'] },
       subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),

@@ -21,6 +21,7 @@ export default defineBrick({
   },
   agree: agreeBy(() => identical),
   agreement: {
+    isExact: true,
     remedy:
       'Identical needs equal values. Select only the part that is the same for every worker, or use Median for numbers. If the receiver verifies the value itself, as with a signed proof, use Pick one.',
   },

@@ -34,6 +34,7 @@ const v1 = defineBrick({
   outputs: {},
   summaryPhrase: () => 'respond to the caller',
   editor: {
+    requiredTrigger: () => ({ brick: 'webhook' }),
     subtitle: () => 'To the webhook’s caller',
     rows: ({ status }) => [{ label: 'Status', value: String(status) }],
   },

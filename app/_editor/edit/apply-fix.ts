@@ -1,14 +1,16 @@
 import { autoWirePorts, type Brick, inputPorts, outputTypes } from '@/bricks/kit'
 import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
 import { isWithin } from '../parameters/bindings'
+import type { GraphContext } from './add-after'
 import { pathIn, renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
 import { freePosition, placeBeside } from './layout/place-next'
 import { addNode, connect, type Edit, removeNodes, removeWires, type SplicePorts, samePort, spliceNode } from './nodes'
 import { preserveParameterBindings } from './preserve-parameter-bindings'
+import { shareAgreement } from './share-agreement'
 
 /** Carries out a diagnostic’s fix; undefined when it no longer fits the graph. */
-export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | undefined {
+export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue, views: GraphContext['views'] = {}): Edit | undefined {
   switch (fix.kind) {
     case 'remove-node':
       return removeNodes(graph, new Set([fix.node]))
@@ -65,6 +67,10 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
     }
     case 'insert': {
       const brick = newestBrick(catalogue, fix.brick)
+      if (brick?.kind === 'agree') {
+        const shared = shareAgreement({ graph, catalogue, views }, fix.on.to, { brick, config: fix.config })
+        return shared && { graph: shared.graph, selection: [shared.id] }
+      }
       const ports = brick && defaultSplicePorts(brick, fix.config)
       const edit = ports && spliceNode(graph, brick, fix.on.to, ports, { ...fix.config })
       const [node] = edit?.selection ?? []

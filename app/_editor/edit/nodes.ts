@@ -24,8 +24,9 @@ export function addNode(
   brick: Brick | { id: string; version: number },
   position: Point,
   config: GraphNode['config'] = {},
+  baseId = brick.id,
 ): Edit & { id: string } {
-  const id = freeId(allNodeIds(graph), brick.id)
+  const id = freeId(allNodeIds(graph), baseId)
   const settings = 'config' in brick ? { ...exampleValues(brick, config), ...config } : config
   const node: GraphNode = { id, brick: brick.id, version: brick.version, config: settings, position: snap(position) }
   return { graph: { ...graph, nodes: [...graph.nodes, node] }, selection: [id], id }
@@ -89,7 +90,7 @@ export function removeWires(graph: Graph, ends: readonly PortRef[]): Edit {
 const COLUMN_STEP = 264
 
 /** Shifts everything at or right of the x coordinate `from` to the right. */
-const pushRight = (graph: Graph, from: number, by: number): Graph =>
+export const pushRight = (graph: Graph, from: number, by: number): Graph =>
   moveNodes(graph, new Map(graph.nodes.flatMap(({ id, position: { x, y } }) => (x >= from ? [[id, snap({ x: x + by, y })]] : [])))).graph
 
 /** The ports through which a brick is spliced into a wire. */

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, emptyGraph, type Graph, newestBrick } from '@/engine/core'
 import { graphOf } from '@/engine/workflow/compile/safe-calls.fixture'
-import { dropLostInputs } from '../inspector/drop-lost-inputs'
 import { addAfter } from './add-after'
 import { bricksBefore } from './compatible'
 import { setNamed } from './config'
 import { wireToBrick } from './layout/port-on-brick'
 import { addNode } from './nodes'
+import { plumb } from './plumbing/plumb'
 import { removeKeepingWires } from './remove-keeping'
 import { splicePortsOf } from './splice'
 
@@ -86,7 +86,7 @@ it('reads JSON once a JSON select is wired to the list', () => {
 })
 
 it('removes the wires of the inputs that the switch to a list takes away', () => {
-  const graph = dropLostInputs(fetched, setNamed(fetched, 'pay', 'forEach', true).graph, safeCalls, 'pay')
+  const { graph } = plumb(fetched, setNamed(fetched, 'pay', 'forEach', true).graph, catalogue)
   expect(graph.wires).toEqual(fetched.wires.filter(({ to }) => to.node !== 'pay'))
 })
 

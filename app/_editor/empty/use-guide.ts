@@ -30,8 +30,9 @@ export function useGuide(): (choice: Pick<GuideChoice, 'bricks'>, apply: Apply) 
           const state = store.getState()
           const { edit, announcement } = apply(state)
           state.endUndoStep()
-          state.add(edit)
+          // The editor adds no plumbing of its own while the guide is open.
           state.set({ guide: state.guide ?? new Set(), aside: 'brick' })
+          state.add(edit)
           state.announce(announcement)
           requestAnimationFrame(() => store.getState().canvas?.fit())
         },

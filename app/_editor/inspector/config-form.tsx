@@ -17,7 +17,6 @@ import { keepQuotesWired } from '../source/list/keep-quotes-wired'
 import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
-import { dropLostInputs } from './drop-lost-inputs'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
@@ -60,20 +59,22 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
     const field = path.length === 1 ? fields.find(({ name }) => name === path[0]) : undefined
     // An example default that the user chooses is stored explicitly, because the compiler reports the setting if it is omitted.
     const standard = field && !field.schema.exampleDefault ? defaultOf(field) : undefined
-    const before = store.getState().history.present
     commitSetting(store, { node: node.id, path: [...path], value, standard }, step)
     // A switch changes the inputs for good, whereas half-typed text only hides one for a moment.
-    if (brick.settle?.account && field?.widget === 'toggle')
-      store.getState().commit({ graph: dropLostInputs(before, store.getState().history.present, brick, node.id) }, step)
+    if (field?.widget === 'toggle' || field?.widget === 'select') store.getState().finishSettings()
     keepQuotesWired(store, node.id, path.join('.'))
     const pair = fields.find(({ name, widget }) => widget === 'pair' && name === path[0])
     if (!pair) return
     const { past, present } = store.getState().history
     store.getState().commit({ graph: syncNameWithPair(past, present, node.id, pair.schema.default) }, step)
   }
+  function finishEntry() {
+    store.getState().finishSettings()
+    store.getState().endUndoStep()
+  }
   if (fields.length === 0) return <p className="text-ink-3 text-xs">{editorTexts.inspector.noSettings}</p>
   return (
-    <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={() => store.getState().endUndoStep()}>
+    <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={finishEntry}>
       {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
       <Fields fields={basic} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
@@ -112,14 +113,15 @@ function Fields({
 }) {
   const store = useEditorStore()
   function changeSettings(settings: Readonly<Record<string, Json>>, adapt?: (graph: Graph) => Graph) {
-    const { history, commit, endUndoStep } = store.getState()
+    const { history, configure, finishSettings, endUndoStep } = store.getState()
     const graph = Object.entries(settings).reduce(
       (before, [name, value]) => setConfig(before, node.id, [name], value).graph,
       history.present,
     )
     // Parameters follow a removed list item only if the other items are unchanged, so `adapt` is a commit of its own.
-    commit({ graph }, 'settings')
-    if (adapt) commit({ graph: adapt(store.getState().history.present) }, 'settings')
+    configure({ graph }, 'settings')
+    if (adapt) configure({ graph: adapt(store.getState().history.present) }, 'settings')
+    finishSettings()
     endUndoStep()
     for (const name of Object.keys(settings)) keepQuotesWired(store, node.id, name)
   }

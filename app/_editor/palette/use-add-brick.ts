@@ -4,14 +4,14 @@ import type { Brick } from '@/bricks/kit'
 import type { Graph, GraphNode } from '@/engine/core'
 import { userInputCount } from '../canvas/focus-brick'
 import { withBricks, withPreset } from '../catalogue/load-bricks'
-import { connectAfter } from '../edit/add-after'
+import { joinFlow } from '../edit/join-flow'
 import { freePosition, placeBeside } from '../edit/layout/place-next'
 import { addNode } from '../edit/nodes'
 import { useEditorStore } from '../state/context'
 import type { CanvasHandle, EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 
-/** Adds a brick with the settings that `search` names: right of the selected brick and wired to it where that fits, else beside the graph. */
+/** Adds a brick with the settings that `search` names: wired into the flow where that fits, and otherwise beside the graph. */
 export function useAddBrick(): (brick: Brick, search: string) => void {
   const store = useEditorStore()
   const add = useCallback(
@@ -26,20 +26,18 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
           ? freePosition(graph, brick.kind === 'trigger' ? 'left' : 'right')
           : { x: 0, y: 0 }
       const { id, graph: added } = addNode(graph, brick, position, settings)
-      const wireToSelected = (now: Graph) => {
+      const join = (now: Graph) => {
         const { compiled, catalogue } = store.getState()
-        return selectedNode ? connectAfter({ graph: now, views: compiled.views, catalogue }, { node: selectedNode.id }, brick, id) : now
+        return joinFlow({ graph: now, views: compiled.views, catalogue }, id, selectedNode?.id)
       }
-      const wired = wireToSelected(added)
+      // The previous brick may have been added so recently that its ports are not known yet. The wiring then waits for its definition.
+      const mustWait = selectedNode !== undefined && !state.compiled.views[selectedNode.id]
+      const joined: ReturnType<typeof join> = mustWait || more.length > 0 ? { graph: added } : join(added)
       state.endUndoStep()
-      state.add({ graph: wired, selection: [id] })
+      state.add({ graph: joined.graph, selection: [id] })
       state.set({ aside: 'brick' })
-      // The previous brick was added so recently that its ports are not known yet, so the wiring waits for its definition.
-      if (selectedNode && !state.compiled.views[selectedNode.id])
-        withBricks(store, [], () =>
-          store.getState().add((now) => ({ graph: now.nodes.some((one) => one.id === id) ? wireToSelected(now) : now })),
-        )
-      state.announce(editorTexts.palette.added(brick.title, wired === added ? undefined : only))
+      if (mustWait) withBricks(store, [], () => store.getState().add((now) => ({ graph: join(now).graph })))
+      state.announce(editorTexts.palette.added(brick.title, joined.after))
       const since = userInputCount()
       whenCanvasReady(store, (canvas) => {
         canvas.fit()

@@ -18,12 +18,12 @@ interface SettingChange extends Setting {
 
 /** Commits a change of a setting so that it keeps its parameters where that is possible, and tells the user where it is not. */
 export function commitSetting(store: EditorStore, { value, standard, edit, ...setting }: SettingChange, merge: string): void {
-  const { history, commit } = store.getState()
+  const { history, configure } = store.getState()
   const before = history.present
   const inText = typeof value === 'string' ? editBoundText(before, setting, value) : undefined
   // Bricks have different defaults, so a reset writes this one’s to all the settings that share the parameter.
   const written = value === undefined && parameterAt(before, setting) ? standard : value
-  commit(inText ? { graph: inText } : (edit?.() ?? setConfig(before, setting.node, setting.path, written)), merge)
+  configure(inText ? { graph: inText } : (edit?.() ?? setConfig(before, setting.node, setting.path, written)), merge)
 
   const after = store.getState().history.present
   const sizeOf = (name: string) => after.meta.parameters?.find((one) => one.name === name)?.settings.length ?? 0

@@ -34,4 +34,5 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
 }
 
 export * as presets from '../catalogue/presets'
+export { plumb } from '../edit/plumbing/plumb'
 export { compilesIdentically } from './compiles-identically'

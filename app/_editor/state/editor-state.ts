@@ -84,8 +84,11 @@ export interface EditorState {
   editing: string | undefined
   /** Applies an edit. Consecutive edits with the same `merge` are one undo step. An asynchronous edit is a function of the current graph. */
   commit: (edit: Edit | ((now: Graph) => Edit), merge?: string) => void
-  /** Commits an edit that adds bricks or notes, and moves them to free space if they would overlap others. */
+  /** Commits an edit that adds bricks, wires or notes. It moves them to free space if they would overlap others, and does the plumbing. */
   add: EditorState['commit']
+  /** Commits a change of settings, whose plumbing follows at `finishSettings` or once typing pauses. */
+  configure: EditorState['commit']
+  finishSettings: () => void
   /** Shows bricks and notes at temporary positions during a drag. */
   drag: (positions: ReadonlyMap<string, Point>) => void
   /** Commits the dragged positions, as a merged undo step. */

@@ -1,13 +1,16 @@
 import { loadCode } from '../../_ui/load-code'
-import type { Compiled, compileGraph, presets } from './compiled'
+import type { Compiled, compileGraph, plumb, presets } from './compiled'
 
-let loaded: { compileGraph: typeof compileGraph; presets: typeof presets } | undefined
+let loaded: { compileGraph: typeof compileGraph; plumb: typeof plumb; presets: typeof presets } | undefined
 
 /** Returns the compiler, if it has loaded. An empty canvas does not need it, so it loads together with the first brick definitions. */
 export const loadedCompiler = (): typeof compileGraph | undefined => loaded?.compileGraph
 
 /** Returns the search presets, if they have loaded. They read the brick definitions, so they load with the compiler. */
 export const loadedPresets = (): typeof presets | undefined => loaded?.presets
+
+/** Returns the editor’s plumbing, which loads with the compiler. */
+export const loadedPlumbing = (): typeof plumb | undefined => loaded?.plumb
 
 export async function loadCompiler(): Promise<void> {
   loaded ??= await loadCode(() => import('./compiled'))

@@ -10,7 +10,8 @@ import { compilesIdentically } from './compiles-identically'
 import { initialDryRunState } from './dry-run'
 import type { EditorState, EditorStore } from './editor-state'
 import { endUndoStep, type History, record, redo, startHistory, undo } from './history'
-import { EMPTY_COMPILED, loadedCompiler } from './lazy-compiler'
+import { EMPTY_COMPILED, loadedCompiler, loadedPlumbing } from './lazy-compiler'
+import { makePlumber } from './plumber'
 import { reconcile } from './reconcile'
 import { wireKey } from './wire-key'
 
@@ -23,13 +24,15 @@ export interface StoreOptions {
   readOnly?: boolean
   /** Returns the compiler, or undefined while it loads. By default, that is the one that loads with the first brick. */
   compiler?: typeof loadedCompiler
+  /** Returns the function that completes edits with a trigger and agreements. Without one, edits stay as they are. */
+  plumbing?: typeof loadedPlumbing
 }
 
 /** Makes an editor’s state around a graph, without importing the compiler. Unless the graph is empty, the compiler must have loaded. */
 export function makeStore(
   bricks: readonly Brick[],
   graph: Graph,
-  { now = Date.now, readOnly = false, compiler = loadedCompiler }: StoreOptions = {},
+  { now = Date.now, readOnly = false, compiler = loadedCompiler, plumbing = loadedPlumbing }: StoreOptions = {},
 ): EditorStore {
   const catalogue = new Map(catalogueOf(bricks))
   setCustomBricks(catalogue, graph)
@@ -68,6 +71,12 @@ export function makeStore(
       if (expandGraph(get().history.present).graph.nodes.length <= SYNC_COMPILE_MAX_BRICKS) compileNow()
       else timer = setTimeout(compileNow, COMPILE_DEBOUNCE_MS)
     }
+    const plumber = makePlumber(get, plumbing, (present) => show({ ...get().history, present }))
+    /** Goes to another point in the history, where no plumbing is owed. */
+    function travel(history: History) {
+      plumber.cancel()
+      show(history)
+    }
     return {
       bricks,
       catalogue,
@@ -99,12 +108,21 @@ export function makeStore(
         const { graph: edited, selection } = typeof edit === 'function' ? edit(history.present) : edit
         const next = reconcile(history.present, edited)
         if (next) show(record(history, next, now(), merge), selection)
+        plumber.noteEdit(history.present, merge)
       },
-      add: (edit, merge) =>
-        get().commit((before) => {
+      add: (edit, merge) => {
+        const placed = (before: Graph) => {
           const applied = typeof edit === 'function' ? edit(before) : edit
           return avoidOverlap(before, applied, withCustomBricks(catalogue, applied.graph), get().compiled.views)
-        }, merge),
+        }
+        plumber.track(() => get().commit(placed, merge), merge)
+        plumber.run()
+      },
+      configure: (edit, merge) => {
+        plumber.track(() => get().commit(edit, merge), merge)
+        plumber.runAfterPause()
+      },
+      finishSettings: plumber.run,
       drag: (moving) => {
         if (!readOnly) set({ moving })
       },
@@ -118,10 +136,10 @@ export function makeStore(
       undo: () => {
         // A drag in progress is the last undo step.
         get().drop()
-        show(undo(get().history))
+        travel(undo(get().history))
       },
-      redo: () => show(redo(get().history)),
-      follow: (history) => show(history),
+      redo: () => travel(redo(get().history)),
+      follow: travel,
       select: (ids, wires = []) =>
         set((state) => {
           const expansion = expandGraph(state.history.present)
@@ -138,6 +156,7 @@ export function makeStore(
         set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
         // A diagnostic may now have a fix that uses a newly loaded brick.
         if (isCompileDeferred || (hadPlaceholders && !get().compiled.result.ok)) recompile()
+        if (hadPlaceholders) plumber.run()
       },
       set: (change) => set(change),
     }

@@ -1,4 +1,5 @@
 import { type Catalogue, type Diagnostic, type Graph, type GraphNode, pathIn, valueAt } from '@/engine/core'
+import { withoutRepeatedDemands } from '../edit/plumbing/demands'
 import { inFormWords } from './problem-words'
 
 /** `unfinished` is a step that is still to do, and `wrong` is an entry or a wire that is invalid. */
@@ -56,7 +57,9 @@ export function listProblems(
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]))
   const nodeOf = ({ node }: Diagnostic) => (node === undefined ? undefined : nodes.get(node))
   const classified = diagnostics.map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
-  const causes = withoutConsequences(classified, graph).map((problem) => inFormWords(problem, nodeOf(problem), catalogue))
+  const causes = withoutRepeatedDemands(graph, withoutConsequences(classified, graph)).map((problem) =>
+    inFormWords(problem, nodeOf(problem), catalogue),
+  )
   const order = flowOrder(graph)
   const positionOf = ({ node, code }: Problem) => {
     if (node !== undefined) return order.get(node) ?? order.size

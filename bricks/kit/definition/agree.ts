@@ -44,4 +44,6 @@ export interface AgreementTraits {
   remedy: string
   /** Set if a single worker can choose the result. It then reaches only the inputs that a write lists in `unverifiedInputs`. */
   isUnverified?: true
+  /** Set if a quorum reported exactly the result, as an id or an amount to pay requires. */
+  isExact?: true
 }

@@ -14,6 +14,8 @@ export interface Product {
 
 /** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
 export interface DataTraits<Config> {
+  /** The input whose value is a key that identifies something. The workers must report it identically. */
+  keyInput?: string
   /** A name for the brick’s `value` output, such as the field that it selects. Later bricks use it in their explanations. */
   outputName?(config: Config): string | undefined
   /**

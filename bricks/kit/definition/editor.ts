@@ -19,6 +19,8 @@ export interface EditorHints<Config> {
   searchPresets?: readonly { terms: readonly string[]; settings: Readonly<Record<string, z.core.util.JSONType>> }[]
   /** Says what is missing and what to enter, if a setting whose default is only an example is left out. */
   describeMissing?(config: Config): string
+  /** The trigger that the editor adds for this brick, if it cannot work on a schedule. */
+  requiredTrigger?(config: Config): { brick: string; config?: Readonly<Record<string, z.core.util.JSONType>> }
   /** Says which outputs to wire to the next brick, if they are not the first ones. */
   autoWireHints?: AutoWireHints
 }

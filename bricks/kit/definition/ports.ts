@@ -20,7 +20,7 @@ export interface InputPort {
   setting?: string
   /** Set if a list without a named type counts as JSON when the brick runs alone. Otherwise its first item suggests its type. */
   listsAreJson?: boolean
-  /** Set by `markPaymentInputs` if the value is a payment’s id, recipient or amount. The editor never wires such an input by type alone. */
+  /** Set by the brick or by `markPaymentInputs` if the value is an id, a recipient or an amount. The editor never wires such an input by type alone. */
   isPayment?: true
   /**
    * What happens if the wire delivers no value. `skip`, the default: the brick is skipped along with its source. `omit`: the brick runs

@@ -138,17 +138,12 @@ function bridgePair(from: WireType, to: WireType): Bridge[] {
 }
 
 /**
- * Chooses the agree brick for a type: Median for decimals and prices, By field for records, and Identical for the rest. Returns undefined
- * for a signal, which carries no value.
+ * Chooses the agree brick for a type: Median for decimals and prices, By field for records, and Identical for the rest and for a value that
+ * `isExact`, such as an id. Returns undefined for a signal, which carries no value.
  */
-export function agreementFor(type: WireType): Bridge | undefined {
-  const [found] =
-    type.kind === 'signal'
-      ? []
-      : type.kind === 'decimal' || type.kind === 'price'
-        ? bridge('median', 'Median')
-        : type.kind === 'record'
-          ? bridge('by-field', 'By field')
-          : bridge('identical', 'Identical')
-  return found
+export function agreementFor({ kind }: WireType, { isExact = false } = {}): Bridge | undefined {
+  if (kind === 'signal') return undefined
+  if (!isExact && (kind === 'decimal' || kind === 'price')) return bridge('median', 'Median')[0]
+  if (!isExact && kind === 'record') return bridge('by-field', 'By field')[0]
+  return bridge('identical', 'Identical')[0]
 }

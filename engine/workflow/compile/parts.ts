@@ -1,6 +1,8 @@
-import { agreementFor, type InputTypes, isAgreedTrigger } from '../../../bricks/kit'
+import { isAgreedTrigger } from '../../../bricks/kit'
 import type { Diagnostic } from '../graph/diagnostic'
+import { agreeFix, type PlacedNodes } from './agree-fix'
 import { type Branching, type RequiredBranches, requiredBranchesOf } from './branches'
+import { chooseAgreement, isPassThrough } from './choose-agreement'
 import type { Part } from './plan'
 import type { ResolvedNode } from './resolve'
 
@@ -12,8 +14,6 @@ export interface Placement {
   /** True if the node depends only on the trigger, so that both head and tail can compute it. */
   derived: boolean
 }
-
-const PASS_THROUGH_KINDS = new Set(['transform', 'state', 'flow'])
 
 /**
  * Splits nodes, given in run order, into the head (run by each worker), the frontier (the agree bricks) and the tail (run on agreed
@@ -36,9 +36,14 @@ export function placeNodes(
   const diagnostics: Diagnostic[] = []
   const report = (code: string, node: string, message: string, more: Partial<Diagnostic> = {}) =>
     diagnostics.push({ severity: 'error', code, node, message, ...more })
+  const flow: PlacedNodes = {
+    nodes,
+    isAgreed: (id) => placements.get(id)?.agreed ?? false,
+    isTooLate: (id) => afterAgree.has(id) || branching.has(id) || (branchesByNode.get(id)?.size ?? 0) > 0,
+  }
 
   for (const resolved of nodes) {
-    const { node, brick, config, from, inputTypes, outputs } = resolved
+    const { node, brick, config, from, outputs } = resolved
     const sources = Object.entries(from).map(([port, ref]) => ({ port, id: ref.node, placement: placements.get(ref.node) }))
     const behindAgree = sources.some(({ id }) => afterAgree.has(id))
     const allAgreed = sources.every(({ placement }) => placement?.agreed)
@@ -102,13 +107,11 @@ export function placeNodes(
     }
     const settles = brick.kind === 'settle' || brick.kind === 'effect'
     if (settles || behindAgree) {
-      for (const { port, id, placement } of sources)
+      for (const { port, placement } of sources)
         if (placement && !placement.agreed)
           report('settle_unagreed', node.id, 'The committee has not agreed on this value. Add an Agree brick before this one.', {
             port,
-            ...(inputTypes[port]?.kind === 'signal' || port === 'run'
-              ? decisionFix(id, nodes, placements)
-              : agreeFix(inputTypes, { node: node.id, port })),
+            ...agreeFix(resolved, [port], flow),
           })
       // A write’s result comes from the chain, so an unagreed input is no mistake of the steps after it.
       placements.set(node.id, { part: 'tail', agreed: allAgreed || brick.kind === 'settle', derived: false })
@@ -119,9 +122,9 @@ export function placeNodes(
         'state_unagreed',
         node.id,
         `${brick.title} stores values between runs, and can store only agreed values. Add an Agree brick before it.`,
-        agreeFix(inputTypes, { node: node.id, port: sources.find(({ placement }) => !placement?.agreed)?.port ?? '' }),
+        agreeFix(resolved, Object.keys(from), flow),
       )
-    const agreed = PASS_THROUGH_KINDS.has(brick.kind) && allAgreed
+    const agreed = isPassThrough(brick) && allAgreed
     if (brick.flow?.stopsRun && !agreed)
       report(
         'stop_before_agree',
@@ -133,19 +136,4 @@ export function placeNodes(
     if (brick.kind === 'flow' && !agreed) branching.set(node.id, new Set(Object.keys(outputs).filter((port) => outputs[port] === 'signal')))
   }
   return { placements, diagnostics }
-}
-
-/** A signal has no value to agree on, so the fix agrees on the first unagreed input of the brick that decides, such as a Condition. */
-function decisionFix(id: string, nodes: readonly ResolvedNode[], placements: ReadonlyMap<string, Placement>): Pick<Diagnostic, 'fix'> {
-  const decider = nodes.find(({ node }) => node.id === id)
-  if (decider === undefined || !PASS_THROUGH_KINDS.has(decider.brick.kind)) return {}
-  const unagreed = Object.entries(decider.from).filter(([, source]) => !placements.get(source.node)?.agreed)
-  return unagreed.map(([port]) => agreeFix(decider.inputTypes, { node: id, port })).find(({ fix }) => fix) ?? {}
-}
-
-/** Returns a fix that inserts the agree brick for a port’s type before the port. A signal has no value, and gets no fix. */
-function agreeFix(types: InputTypes, to: { node: string; port: string }): Pick<Diagnostic, 'fix'> {
-  const type = Object.hasOwn(types, to.port) ? types[to.port] : undefined
-  const found = type && agreementFor(type)
-  return found ? { fix: { kind: 'insert', title: `Insert ${found.title}`, brick: found.brick, config: found.config, on: { to } } } : {}
 }

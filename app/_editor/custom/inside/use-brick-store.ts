@@ -14,7 +14,8 @@ const unfiltered = new WeakMap<Compiled, Compiled>()
 /** Creates the store in which a custom brick is edited. Its diagnostics leave out what a workflow supplies through `ports`. */
 export function useBrickStore(definition: BrickDefinition, available: readonly BrickDefinition[], ports: CustomPorts): EditorStore {
   const bricks = useEditor((state) => state.bricks)
-  const [store] = useState(() => createEditorStore(bricks, graphOfDefinition(definition, available)))
+  // The workflow around a custom brick may supply its trigger and its agreement.
+  const [store] = useState(() => createEditorStore(bricks, graphOfDefinition(definition, available), { plumbing: () => undefined }))
   useEffect(() => {
     const controller = new AbortController()
     loadBricksOnDemand(store, controller.signal)

@@ -1,11 +1,15 @@
 import { type BrickLayout, brickLayoutOf, type PortLayout } from '@/app/_graph/brick-layout'
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
-import type { Point } from '@/app/_graph/geometry'
+import { type Point, snap } from '@/app/_graph/geometry'
 import type { Brick } from '@/bricks/kit'
-import { type Catalogue, findBrick, type Graph } from '@/engine/core'
+import { type Catalogue, findBrick, type Graph, type GraphNode } from '@/engine/core'
+import type { GraphContext } from '../add-after'
+import { pushRight } from '../nodes'
+import { usedPorts } from '../used-ports'
 
 const NO_WIRES = { inputs: [], outputs: [] }
 const GAP_X = 94
+const GAP_Y = 48
 const MIN_OFFSET_Y = 160
 
 /** The output that the next brick connects to: the brick’s value, or else the signal that starts later bricks. */
@@ -34,7 +38,7 @@ export function placeBeside(graph: Graph, catalogue: Catalogue, id: string, next
   if (passesValue) return { x: x + width + gapX, y }
   return {
     x: x + (width - brickLayoutOf({ ...node, config: {} }, next, undefined, NO_WIRES, false).width) / 2,
-    y: y + Math.max(MIN_OFFSET_Y, height + 48),
+    y: y + Math.max(MIN_OFFSET_Y, height + GAP_Y),
   }
 }
 
@@ -44,4 +48,29 @@ export function freePosition({ nodes }: Graph, side: 'left' | 'right'): Point {
   const xs = nodes.map(({ position }) => position.x)
   const ys = nodes.map(({ position }) => position.y)
   return { x: side === 'left' ? Math.min(...xs) - 264 : Math.max(...xs) + 264, y: Math.min(...ys) }
+}
+
+/** The size of a brick’s card, with the footer that a dry run adds. */
+const sizeOf = ({ graph, catalogue, views }: GraphContext, node: GraphNode): BrickLayout =>
+  brickLayoutOf(node, findBrick(catalogue, node.brick, node.version), views[node.id], usedPorts(graph.wires)(node.id), true)
+
+/** The position for a trigger above the brick that it starts. Undefined if either is not in the graph. */
+export function placeAbove(context: GraphContext, triggerId: string, startedId: string): Point | undefined {
+  const [trigger, started] = [triggerId, startedId].map((id) => context.graph.nodes.find((node) => node.id === id))
+  if (!trigger || !started) return undefined
+  const { width, height } = sizeOf(context, trigger)
+  return snap({ x: started.position.x + (sizeOf(context, started).width - width) / 2, y: started.position.y - height - GAP_Y })
+}
+
+/** Returns the position for a brick right of another, and the graph with the bricks beyond that one shifted to make room. */
+export function makeRoomAfter(context: GraphContext, id: string, next: Brick): { graph: Graph; place: Point } {
+  const { graph } = context
+  const node = graph.nodes.find((one) => one.id === id)
+  if (!node) return { graph, place: freePosition(graph, 'right') }
+  const right = node.position.x + sizeOf(context, node).width
+  const place = snap({ x: right + GAP_X, y: node.position.y })
+  const { width } = brickLayoutOf({ ...node, config: {} }, next, undefined, NO_WIRES, false)
+  const nearest = Math.min(...graph.nodes.map(({ position }) => position.x).filter((x) => x >= right))
+  const missingWidth = place.x + width + GAP_X - nearest
+  return { graph: missingWidth > 0 ? pushRight(graph, right, missingWidth) : graph, place }
 }
