@@ -77,9 +77,12 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
         expect(values.filter((value) => !settings[other]?.safeParse(value in typed ? typed[value] : value).success)).toEqual([])
     }
   })
-  it('has at most five rows and says what it does', () => {
+  it('says what it does, and its rows refer to its own settings', () => {
     const config = defaultConfig(brick)
-    expect(brick.editor?.rows?.(config) ?? []).toSatisfy((rows: unknown[]) => rows.length <= 5)
+    const settings = (brick.editor?.rows?.(config) ?? []).flatMap(({ unlessDefault }) => unlessDefault ?? [])
+    expect(Object.keys(z.toJSONSchema(brick.config, { io: 'input', unrepresentable: 'any' }).properties ?? {})).toEqual(
+      expect.arrayContaining(settings),
+    )
     expect(brick.summaryPhrase?.(config)).toMatch(/^[a-z].*[^.]$/)
   })
   it('has an example that uses it, compiles without a warning and settles', async () => {

@@ -29,7 +29,7 @@ export function defectOf(brick: Brick, attempt: Attempt): string | undefined {
     for (const text of Object.values(outputs)) parseType(text)
     const issues: ConfigIssue[] = brick.check?.({ config, inputs: types }) ?? []
     if (issues.some(({ severity = 'error' }) => severity === 'error')) return undefined
-    if ((brick.editor?.rows?.(config) ?? []).length > 5) return 'more than five rows'
+    brick.editor?.rows?.(config)
     canonicalJson(
       [brick.summaryPhrase?.(config), brick.editor?.subtitle?.(config), brick.permissions?.(config), brick.limits?.(config)].map((each) =>
         plainValue((each ?? null) as Value),

@@ -47,7 +47,8 @@ export function useKeys(enabled: boolean, scope?: Scope): void {
         event.preventDefault()
         return void runCommand(toCanvas, commandContext)
       }
-      const command = commandFor(scope?.commands ?? commands, event, typing)
+      const isAvailable = (one: Command) => commandDisabledReason(one, commandContext) === undefined
+      const command = commandFor(scope?.commands ?? commands, event, typing, isAvailable)
       if (!command) return
       const refusal = commandDisabledReason(command, commandContext)
       if (refusal === undefined) {

@@ -1,5 +1,6 @@
 import { type Brick, type BrickKind, type BrickRow, lacksRequiredSetting, outputTypes, readSettings } from '@/bricks/kit'
-import { brickLabel, type GraphNode, inputValues, type NodeView } from '@/engine/core'
+import { brickLabel, type GraphNode, inputValues, type NodeView, portLabel } from '@/engine/core'
+import { cardRows } from './card-rows'
 import { definitionOf, hasKind, inputsOf } from './custom-bricks'
 import type { Point } from './geometry'
 import type { Zone } from './marks/zone-mark'
@@ -15,23 +16,31 @@ export interface PortLayout {
   y: number
   optional: boolean
   wired: boolean
+  /** The port’s label. */
   title: string
+  /** Set for an unused optional input that is shown only while its brick is pointed at or selected, or a wire could end at it. */
+  isIdle?: true | undefined
 }
 
 /** A brick’s layout: everything the canvas needs to render it. The same measurements position its ports, wires and zone. */
 export interface BrickLayout {
+  /** The brick’s name, or else its title. */
   title: string
+  /** What the brick is set to do. It starts with the title if the brick has a name. */
   subtitle: string
   icon: string | undefined
   kind: BrickKind | 'unknown'
-  /** Whether it is an instance of a custom brick. Its ports are shown by their titles. */
+  /** Whether it is an instance of a custom brick. */
   isCustom: boolean
   /** Set for an agree brick that takes one worker’s value, so that nothing says that the workers agree. */
   isUnverified?: true | undefined
   rows: readonly BrickRow[]
   /** For a scheduled trigger, returns the next due time after `afterMs`, in Unix ms. It is shown instead of the rows. */
   nextDue?: ((afterMs: number) => number | null) | undefined
+  /** The height of the body in rows, including an agree brick’s committee. */
   bodyRows: number
+  /** The height of the rows of ports between the header and the body, px. */
+  portsHeight: number
   ports: readonly PortLayout[]
   zone: Zone | undefined
   /** Whether every honest worker has the same values at its outputs. */
@@ -43,10 +52,12 @@ export interface BrickLayout {
 }
 
 /** Sizes of the parts of a brick, px: header, body and port rows, the paddings around them, the footer after a run. */
-export const SIZE = { header: 48, row: 21, port: 24, pad: 4, footer: 27, branches: 18, narrow: 178, wide: 226 } as const
+export const SIZE = { header: 48, row: 21, port: 24, pad: 4, footer: 27, signals: 18, narrow: 178, wide: 226 } as const
 
-/** The rows of a full body; fixed, so that neighbours’ port rows line up. */
-const FULL_ROWS = 5
+/** The height of an agree brick’s committee, in rows. */
+const COMMITTEE_ROWS = 2
+/** A brick with more optional inputs than this has no rows for those that are unused. */
+const MAX_OPTIONAL_INPUTS = 2
 
 /** The ports of a node that have wires. They are drawn even if the brick no longer has them, so that its wires stay visible. */
 export interface UsedPorts {
@@ -83,54 +94,58 @@ export function brickLayoutOf(
     const input = used.inputs.includes(port) ? undefined : nodeView?.inputs[port]
     return input ? [{ label: input.title, value }] : []
   })
-  const rows = nextDue
-    ? [NEXT_RUN_PLACEHOLDER]
-    : [...inlineValueRows, ...fromConfig(brick?.editor?.rows, [])].filter(({ note }, at) => at < FULL_ROWS || note !== undefined)
+  const description = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
+  const settingRows = brick ? cardRows(node, brick, [...inlineValueRows, ...fromConfig(brick.editor?.rows, [])], description) : []
+  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : settingRows
   const inputs = [
     ...Object.entries(nodeView?.inputs ?? {}).map(([id, port]) => ({
       id,
       type: port.wired ?? port.accepts.find((type) => type !== 'any') ?? 'json',
       optional: port.optional,
-      title: port.title,
+      title: portLabel(id, port),
     })),
     ...used.inputs
       .filter((id) => !nodeView?.inputs[id])
-      .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: id })),
+      .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: portLabel(id) })),
   ]
   const outputs = [
     ...Object.entries(nodeView?.outputs ?? {}).map(([id, type]) => ({
       id,
       type,
       optional: false,
-      title: definition?.outputs.find(({ name }) => name === id)?.label || id,
+      title: definition?.outputs.find(({ name }) => name === id)?.label || portLabel(id),
     })),
     ...used.outputs
       .filter((id) => !nodeView?.outputs[id])
-      .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: id })),
+      .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: portLabel(id) })),
   ]
   const isSignal = ({ type }: { type: string }) => type === 'signal'
-  const dataIn = inputs.filter((port) => !isSignal(port))
+  const isUnused = ({ id, optional }: { id: string; optional: boolean }) => optional && !used.inputs.includes(id)
+  // Warnings ask for a wire to the signal input of a write or message, so there it is always shown.
+  const writes = hasKind(brick, 'settle', 'effect')
+  const signalsIn = inputs.filter(isSignal).map((port) => (isUnused(port) && !writes ? { ...port, isIdle: true as const } : port))
+  const allDataIn = inputs.filter((port) => !isSignal(port))
+  const hasManyOptional = allDataIn.filter(({ optional }) => optional).length > MAX_OPTIONAL_INPUTS
+  const dataIn = allDataIn.filter((port) => !(hasManyOptional && isUnused(port)))
+  const idleIn = allDataIn.filter((port) => !dataIn.includes(port)).map((port) => ({ ...port, isIdle: true as const }))
   // Most writes have no steps after them, so their cards only grow by the result’s values once one of its outputs is wired.
   const hidesValues = brick?.kind === 'settle' && definition === undefined && used.outputs.length === 0
   const dataOut = hidesValues ? [] : outputs.filter((port) => !isSignal(port))
   const signalsOut = outputs.filter(isSignal)
   const portRows = Math.max(dataIn.length, dataOut.length)
-  const writes = hasKind(brick, 'settle', 'effect')
-  const hasDataFlow = dataIn.length > 0 && (dataOut.length > 0 || writes)
-  const hasFullBody = brick?.kind === 'agree' || (rows.length > 0 && (hasDataFlow || brick?.kind === 'observe'))
-  const bodyRows = Math.max(rows.length, hasFullBody ? FULL_ROWS : 0)
-  const bodyHeight = bodyRows > 0 ? 2 * SIZE.pad + bodyRows * SIZE.row : 0
-  const portsTop = SIZE.header + bodyHeight
-  const portsHeight = portRows > 0 ? 2 * SIZE.pad + portRows * SIZE.port : 0
-  const branches = signalsOut.length > 1 ? SIZE.branches : 0
-  const height = portsTop + portsHeight + branches + (ran ? SIZE.footer : 0)
+  const bodyRows = rows.length + (brick?.kind === 'agree' ? COMMITTEE_ROWS : 0)
+  const signalsHeight = signalsOut.length > 0 ? SIZE.signals : 0
+  const contentHeight = sectionHeight(portRows, SIZE.port) + sectionHeight(bodyRows, SIZE.row) + signalsHeight
+  const inputsHeight = sectionHeight(dataIn.length + idleIn.length, SIZE.port)
+  const height = SIZE.header + Math.max(contentHeight, inputsHeight) + (ran ? SIZE.footer : 0)
   const title = brickLabel(node, brick)
-  const subtitle = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
-  const namesOf = (ports: typeof outputs) => ports.map((port) => (definition ? port.title : port.id))
+  const subtitle = [node.name !== undefined && (brick?.title ?? node.brick), description].filter(Boolean).join(' · ')
+  const labelsOf = (ports: typeof outputs) => ports.map((port) => port.title)
   // Three spaces reserve room for the badge that marks a custom brick.
-  const width = widthFor(definition ? `${title}   ` : title, subtitle, rows, namesOf(dataIn), namesOf(dataOut))
-  const row = (index: number) => portsTop + SIZE.pad + index * SIZE.port + SIZE.port / 2
-  const spread = (index: number, count: number) => Math.round((width * (index + 1)) / (count + 1))
+  const width = widthFor(definition ? `${title}   ` : title, subtitle, rows, labelsOf(dataIn), labelsOf(dataOut))
+  // Ports come right below the header, so that wires run straight between bricks at one height, whatever their bodies show.
+  const row = (index: number) => SIZE.header + SIZE.pad + index * SIZE.port + SIZE.port / 2
+  const spread = (index: number, count: number) => spreadSignals(width, index, count)
   const positionPort =
     (side: PortLayout['side'], names: readonly string[], at: (index: number, count: number) => Point) =>
     (port: Omit<PortLayout, 'x' | 'y' | 'side' | 'wired'>, index: number, all: readonly unknown[]): PortLayout => ({
@@ -149,9 +164,10 @@ export function brickLayoutOf(
     rows,
     nextDue,
     bodyRows,
+    portsHeight: sectionHeight(portRows, SIZE.port),
     ports: [
-      ...inputs.filter(isSignal).map(positionPort('top', used.inputs, (index, count) => ({ x: spread(index, count), y: 0 }))),
-      ...dataIn.map(positionPort('left', used.inputs, (index) => ({ x: 0, y: row(index) }))),
+      ...signalsIn.map(positionPort('top', used.inputs, (index, count) => ({ x: spread(index, count), y: 0 }))),
+      ...[...dataIn, ...idleIn].map(positionPort('left', used.inputs, (index) => ({ x: 0, y: row(index) }))),
       ...dataOut.map(positionPort('right', used.outputs, (index) => ({ x: width, y: row(index) }))),
       ...signalsOut.map(positionPort('bottom', used.outputs, (index, count) => ({ x: spread(index, count), y: height }))),
     ],
@@ -161,6 +177,14 @@ export function brickLayoutOf(
     width,
     height,
   }
+}
+
+const sectionHeight = (rows: number, rowHeight: number): number => (rows > 0 ? 2 * SIZE.pad + rows * rowHeight : 0)
+
+/** Spreads signal ports along an edge. They are a multiple of the grid from its centre, so that a wire to the brick below can run straight. */
+function spreadSignals(width: number, index: number, count: number): number {
+  const pitch = Math.floor(width / count / 16) * 16 || width / count
+  return Math.round(width / 2 + (index - (count - 1) / 2) * pitch)
 }
 
 /** A placeholder row that reserves room for the next due time, which the canvas keeps up to date. */
@@ -179,6 +203,15 @@ function scheduleOf(brick: Brick | undefined, config: unknown): BrickLayout['nex
     }
   }
   return next(0) === null ? undefined : next
+}
+
+/** Returns the label of a port that a layout draws. */
+export function labelOfPort(brickLayout: BrickLayout | undefined, id: string, way: 'input' | 'output'): string {
+  const isInput = ({ side }: PortLayout) => side === 'left' || side === 'top'
+  return portLabel(
+    id,
+    brickLayout?.ports.find((port) => port.id === id && isInput(port) === (way === 'input')),
+  )
 }
 
 /** The zone of a brick’s outputs, which says who sees them: each worker alone, the committee, or the chain. */
@@ -205,11 +238,12 @@ function guessView(brick: Brick, config: unknown): NodeView | undefined {
 function widthFor(title: string, subtitle: string, rows: readonly BrickRow[], left: readonly string[], right: readonly string[]): number {
   const lines = [
     title.length * 7.2 + 64,
-    Math.min(subtitle.length, 26) * 6 + 58,
+    subtitle.length * 6 + 58,
     ...rows.map(({ label, value, note }) => (note !== undefined ? SIZE.wide : label.length * 6.1 + Math.min(value.length, 22) * 6.7 + 40)),
     ...Array.from(
       { length: Math.max(left.length, right.length) },
-      (_, at) => ((left[at]?.length ?? 0) + (right[at]?.length ?? 0)) * 6.4 + 48,
+      // Two labels in one row get half of it each.
+      (_, at) => Math.max(left[at]?.length ?? 0, right[at]?.length ?? 0) * (left[at] && right[at] ? 12 : 6) + 32,
     ),
   ]
   // Widths grow in steps of two grid cells, which keeps the centres of bricks on the grid, so that signal wires run straight.

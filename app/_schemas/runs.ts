@@ -193,6 +193,7 @@ export const runSchema = runSummarySchema.extend({
   signed: z.json(),
   /** The graph that this version’s bundle came from. */
   graph: z.json(),
+  brickNames: z.record(z.string(), z.string()).optional().meta({ description: 'The names of the bricks that have one, by their ids.' }),
   events: z.array(runEventSchema),
   observations: z.array(
     z.object({

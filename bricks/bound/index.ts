@@ -52,11 +52,9 @@ export default defineBrick({
   summaryPhrase: describe,
   editor: {
     autoWireHints: { aside: ['within'] },
-    subtitle: describe,
-    rows: ({ min, max, outside }) => [
-      { label: 'Min', value: min || 'no limit' },
-      { label: 'Max', value: max || 'no limit' },
-      { label: 'If out of range', value: outside },
+    subtitle: describeRange,
+    rows: ({ outside, replacement }) => [
+      { label: 'If out of range', value: { fault: 'refuse', clamp: 'use the limit', replace: `use ${replacement}` }[outside] },
     ],
   },
   codes: {
@@ -80,10 +78,17 @@ export default defineBrick({
   },
 })
 
-function describe({ min, max }: Config): string {
-  if (min !== '' && max !== '') return `keep it between ${min} and ${max}`
-  if (min !== '') return `keep it at least ${min}`
-  return max === '' ? 'keep it as it is' : `keep it at most ${max}`
+function describeRange({ min, max }: Config): string {
+  if (min !== '' && max !== '') return `from ${min} to ${max}`
+  if (min !== '') return `at least ${min}`
+  return max === '' ? 'no limits' : `at most ${max}`
+}
+
+function describe({ min, max, outside, replacement }: Config): string {
+  const beyond = [min !== '' && `below ${min}`, max !== '' && `above ${max}`].filter(Boolean).join(' or ')
+  if (beyond === '') return 'keep it as it is'
+  if (outside === 'clamp') return `replace a value ${beyond} with the limit`
+  return outside === 'fault' ? `refuse a value ${beyond}` : `replace a value ${beyond} with ${replacement}`
 }
 
 function checkLimits({ min, max, outside, replacement }: Config, inputs: InputTypes): ConfigIssue[] {

@@ -24,7 +24,7 @@ export const byFieldAt = (version: 1 | 2 | 3) =>
       rows: ({ fields }) =>
         fields.length === 0
           ? [{ label: 'Fields', value: 'all, by their type' }]
-          : fields.slice(0, 5).map(({ name, take }) => ({ label: name, value: take })),
+          : fields.map(({ name, take }) => ({ label: name, value: take })),
     },
     codes: {
       no_fields: {

@@ -35,10 +35,7 @@ export const shared = {
   summaryPhrase: ({ value }) => `use the constant ${shorten(value)}`,
   editor: {
     subtitle: ({ value }) => shorten(value),
-    rows: ({ value, type }) => [
-      { label: 'Value', value: shorten(value) },
-      { label: 'Type', value: type },
-    ],
+    rows: ({ type }) => [{ label: 'Type', value: type }],
   },
 } satisfies Omit<BrickDefinition<Schema, never>, 'version' | 'config'>
 

@@ -38,9 +38,8 @@ export const shared = {
   editor: {
     subtitle: nameOf,
     rows: (config) => [
-      { label: 'Function', value: nameOf(config) },
-      { label: 'Decimals', value: formatDecimals(config) },
-      { label: 'Gas limit', value: formatCount(config.deliveryGas) },
+      { label: 'Decimals', value: formatDecimals(config), unlessDefault: 'decimalsOf' },
+      { label: 'Gas limit', value: formatCount(config.deliveryGas), unlessDefault: 'deliveryGas' },
     ],
   },
   codes: {

@@ -25,9 +25,8 @@ export default defineBrick({
   editor: {
     subtitle: nameOf,
     rows: (config) => [
-      { label: 'Function', value: nameOf(config) },
       { label: 'Decimals', value: String(config.decimals) },
-      { label: 'Gas limit', value: formatCount(config.deliveryGas) },
+      { label: 'Gas limit', value: formatCount(config.deliveryGas), unlessDefault: 'deliveryGas' },
     ],
   },
   settle: {

@@ -50,10 +50,7 @@ export default defineBrick({
   editor: {
     autoWireHints: { aside: ['reached'] },
     subtitle: ({ count }) => (count === 'runs' ? 'Runs' : 'Sum'),
-    rows: ({ count, startOverAt }) => [
-      { label: 'Count', value: count },
-      { label: 'Reset at', value: startOverAt === '0' ? 'never' : startOverAt },
-    ],
+    rows: ({ startOverAt }) => [{ label: 'Reset at', value: startOverAt === '0' ? 'never' : startOverAt, unlessDefault: 'startOverAt' }],
   },
   execute({ config, inputs, state, remember, explain }) {
     const step = config.count === 'runs' ? '1' : amountOf(inputs.value)

@@ -64,10 +64,7 @@ export const dedupeAt = (version: 1 | 2) =>
     editor: {
       autoWireHints: { aside: ['isNew'] },
       subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),
-      rows: ({ path, keep }) => [
-        { label: 'Key path', value: path === '' ? 'the whole value' : path },
-        { label: 'History size', value: `${keep} values` },
-      ],
+      rows: ({ keep }) => [{ label: 'History size', value: `${keep} values` }],
     },
     execute({ config, inputs, inputName, state, remember, explain }) {
       const { value } = inputs

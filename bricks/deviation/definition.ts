@@ -87,10 +87,7 @@ export const deviationAt = (version: number, rules: Rules) =>
     editor: {
       autoWireHints: { aside: ['due'], always: true },
       subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,
-      rows: ({ percent, heartbeatMs, strict }) => [
-        { label: 'Threshold', value: `${strict ? '> ' : ''}${percent}\u00a0%` },
-        { label: 'Heartbeat', value: formatDuration(heartbeatMs) },
-      ],
+      rows: ({ percent, strict }) => [{ label: 'Threshold', value: `${strict ? '> ' : ''}${percent}\u00a0%` }],
     },
     execute: (context) => outputsOf(context.inputs, passes(context, rules)),
   })

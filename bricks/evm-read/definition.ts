@@ -112,7 +112,7 @@ export const evmReadAt = (version: number, rules: ReadRules) =>
       rows: (config) => [
         { label: 'Chain', value: chainName(config.chain) },
         { label: 'Reads', value: describeRead(config) },
-        { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+        { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' '), unlessDefault: 'block' },
       ],
     },
     codes: {

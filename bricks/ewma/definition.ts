@@ -64,9 +64,6 @@ export const ewmaAt = (version: number, timing: Timing, { warnsOfZero = true } =
     summaryPhrase: (settings) => `smooth it with ${weightOf(settings)}`,
     editor: {
       subtitle: (settings) => weightOf(settings),
-      rows: ({ by, alpha, halfLifeMs }) => [
-        by === 'alpha' ? { label: 'Alpha', value: alpha } : { label: 'Half-life', value: formatDuration(halfLifeMs) },
-      ],
     },
     execute(context) {
       const { config, inputs, state, remember, explain } = context

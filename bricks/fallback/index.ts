@@ -53,10 +53,7 @@ export default defineBrick({
   editor: {
     autoWireHints: { aside: ['used'] },
     subtitle: ({ count }) => `First of ${count} that works`,
-    rows: ({ count, maxAgeMs }) => [
-      { label: 'Inputs', value: String(count) },
-      ...(maxAgeMs > 0 ? [{ label: 'Max age', value: formatDuration(maxAgeMs) }] : []),
-    ],
+    rows: ({ maxAgeMs }) => (maxAgeMs > 0 ? [{ label: 'Max age', value: formatDuration(maxAgeMs) }] : []),
   },
   execute({ config, inputs, failures, nowMs, explain, note }) {
     const { outputs, reason } = firstThatWorks(config, inputs, failures, nowMs, note)

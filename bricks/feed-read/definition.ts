@@ -79,7 +79,7 @@ export const feedReadDefinition = defineBrick({
       { label: 'Feed', value: `${config.contract.slice(0, 6)}…${config.contract.slice(-4)}` },
       { label: 'Feed type', value: config.kind },
       { label: 'Max age', value: formatDuration(config.maxAgeMs) },
-      { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+      { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' '), unlessDefault: 'block' },
     ],
   },
   codes: {

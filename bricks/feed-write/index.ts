@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { amountOf, defineBrick, Fault, formatCount, type InputTypes, toFixedPoint, writeDecimal } from '../kit'
+import { amountOf, defineBrick, Fault, type InputTypes, toFixedPoint, writeDecimal } from '../kit'
 import { refuseLoss } from '../kit/numbers/amounts'
 import { layoutOf } from './layout'
 
@@ -46,10 +46,7 @@ export default defineBrick({
   summaryPhrase: () => 'write it to one feed',
   editor: {
     subtitle: ({ description }) => description || 'To the chain',
-    rows: ({ decimals }) => [
-      { label: 'Decimals', value: String(decimals) },
-      { label: 'Gas limit', value: formatCount(DELIVERY_GAS) },
-    ],
+    rows: ({ decimals }) => [{ label: 'Decimals', value: String(decimals) }],
   },
   settle: {
     interface: () => 'write(int256,uint64)',

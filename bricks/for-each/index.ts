@@ -42,10 +42,7 @@ export default defineBrick({
   editor: {
     autoWireHints: { aside: ['count'] },
     subtitle: ({ items }) => `Up to ${items} items`,
-    rows: ({ items, more }) => [
-      { label: 'Items', value: String(items) },
-      { label: 'If there are more', value: more },
-    ],
+    rows: ({ more }) => [{ label: 'If there are more', value: more }],
   },
   execute({ config, inputs, explain }): PortValues {
     const { value } = inputs

@@ -180,10 +180,7 @@ export const formulaAt = (version: number, expression: string) =>
         { terms: ['max', 'maximum'], expression: 'max(a, b)' },
       ].map(({ terms, expression }) => ({ terms, settings: { expression, inputs: { a: 'decimal', b: 'decimal' } } })),
       subtitle: ({ expression }) => expression,
-      rows: ({ inputs }) =>
-        Object.entries(inputs)
-          .slice(0, 5)
-          .map(([label, value]) => ({ label, value })),
+      rows: ({ inputs }) => Object.entries(inputs).map(([label, value]) => ({ label, value })),
     },
     execute({ config, inputs, inputTypes, explain }) {
       const result = compileAt(version, config, inputTypes).evaluate(inputs)

@@ -63,10 +63,8 @@ const firstVersion = defineBrick({
     subtitle: (config) => hostOf(config.url),
     rows: (config) => [
       { label: 'Query', value: nameOf(config.query) },
-      ...Object.entries(config.variables)
-        .slice(0, 2)
-        .map(([label, value]) => ({ label, value })),
-      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+      ...Object.entries(config.variables).map(([label, value]) => ({ label, value })),
+      { label: 'Timeout', value: formatDuration(config.timeoutMs), unlessDefault: 'timeoutMs' },
     ],
   },
   codes: {

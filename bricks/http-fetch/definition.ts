@@ -52,8 +52,8 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
       rows: (config) => [
         { label: config.method, value: parseUrl(config.url).pathname },
         ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${pageLimit(config)}` }] : []),
-        { label: 'Timeout', value: formatDuration(config.timeoutMs) },
-        { label: 'Retries', value: String(config.retries) },
+        { label: 'Timeout', value: formatDuration(config.timeoutMs), unlessDefault: 'timeoutMs' },
+        { label: 'Retries', value: String(config.retries), unlessDefault: 'retries' },
       ],
     },
     codes: {

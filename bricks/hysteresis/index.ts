@@ -71,11 +71,7 @@ export default defineBrick({
     ],
     autoWireHints: { aside: ['on'] },
     subtitle: (config) => `On ${signs(config).on} ${config.upper}, off ${signs(config).off} ${config.lower}`,
-    rows: ({ atFirst, ...config }) => [
-      { label: 'On at', value: `${signs(config).on} ${config.upper}` },
-      { label: 'Off at', value: `${signs(config).off} ${config.lower}` },
-      { label: 'Initial state', value: atFirst },
-    ],
+    rows: ({ atFirst }) => [{ label: 'Initial state', value: atFirst }],
   },
   execute({ config, inputs, inputName, state, remember, explain }) {
     const amount = amountOf(inputs.value)

@@ -17,7 +17,6 @@ export default defineBrick({
   summaryPhrase: () => 'agree on the value that the workers report identically',
   editor: {
     subtitle: () => 'Agree',
-    rows: () => [{ label: 'Compared', value: 'as canonical JSON' }],
   },
   agree: agreeBy(() => identical),
   agreement: {

@@ -146,8 +146,8 @@ function rowsOf(config: ListConfig): BrickRow[] {
     map: { label: 'Formula', value: formula },
     filter: { label: 'Formula', value: formula },
     sort: { label: 'By', value: formula },
-    median: { label: 'Even count', value: convention },
-    'weighted-median': { label: 'Even count', value: convention },
+    median: { label: 'Even count', value: convention, unlessDefault: 'convention' },
+    'weighted-median': { label: 'Even count', value: convention, unlessDefault: 'convention' },
     'trimmed-mean': { label: 'Trim', value: `${trim}\u00a0%` },
     deviation: { label: 'Data set', value: spread },
   }

@@ -38,13 +38,12 @@ export const lookup = defineBrick({
   },
   editor: {
     autoWireHints: { aside: ['found'] },
-    subtitle: ({ table }) => Object.keys(table).slice(0, 4).join(', ') || 'By key',
+    subtitle: ({ table }) => Object.keys(table).join(', ') || 'By key',
     rows: ({ table, missing, otherwise }) => [
       ...Object.entries(table)
         .sort(([a], [b]) => (a < b ? -1 : 1))
-        .slice(0, 4)
         .map(([label, value]) => ({ label, value })),
-      { label: 'Otherwise', value: missing === 'fail' ? 'fail' : otherwise },
+      { label: 'Otherwise', value: missing === 'fail' ? 'fail' : otherwise, unlessDefault: 'missing' },
     ],
   },
   execute: (context) => lookUp(context, context.explain),

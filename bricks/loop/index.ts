@@ -34,7 +34,6 @@ export default defineBrick({
   summaryPhrase: ({ most }) => `for each item of a list, up to ${most}`,
   editor: {
     subtitle: ({ most }) => `Each of up to ${most} items`,
-    rows: ({ most }) => [{ label: 'Max items', value: String(most) }],
   },
   execute({ config, inputs }): PortValues {
     const { value } = inputs

@@ -52,7 +52,7 @@ export default defineBrick({
     subtitle: () => 'Agree',
     rows: ({ maxDispersion, convention }) => [
       { label: 'Tolerance', value: `${maxDispersion}\u00a0%` },
-      { label: 'Even count', value: convention },
+      { label: 'Even count', value: convention, unlessDefault: 'convention' },
     ],
   },
   flow: { isOptional: ({ optional }) => optional === true },

@@ -60,10 +60,6 @@ export default defineBrick({
   summaryPhrase: ({ give, count }) => DESCRIPTIONS[give](count),
   editor: {
     subtitle: ({ give }) => (give === 'first' ? 'First available' : give === 'signal' ? 'Any signal' : `All, as a ${give}`),
-    rows: ({ give, count }) => [
-      { label: 'Inputs', value: String(count) },
-      { label: 'Output', value: give },
-    ],
   },
   execute({ config, inputs, failures, explain }) {
     const { outputs, reason } = mergeInputs(config, inputs, failures)

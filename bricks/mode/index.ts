@@ -32,7 +32,7 @@ export default defineBrick({
     subtitle: () => 'Agree',
     rows: ({ ignoreCase, digits }) => [
       { label: 'Text', value: ignoreCase ? 'case ignored' : 'exact' },
-      { label: 'Decimals', value: digits === undefined ? 'every digit' : `rounded to ${digits}` },
+      { label: 'Decimals', value: digits === undefined ? 'every digit' : `rounded to ${digits}`, unlessDefault: 'digits' },
     ],
   },
   agree: (votes, { ignoreCase, digits }, policy, inputTypes) => {

@@ -35,7 +35,6 @@ export default defineBrick({
   editor: {
     autoWireHints: { first: 'failure', aside: ['failed'] },
     subtitle: ({ codes }) => (codes.length === 0 ? 'Any failure' : codes.join(', ')),
-    rows: ({ codes }) => [{ label: 'Error codes', value: codes.length === 0 ? 'any' : codes.join(', ') }],
   },
   execute({ config, inputs, failures, explain }) {
     const { value } = inputs

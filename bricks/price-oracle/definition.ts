@@ -73,10 +73,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
     data: { outputName: ({ pair }) => pair },
     editor: {
       subtitle: (config) => `${formatMarketCount(marketsOf(config).length)}${config.demo ? ' · demo' : ''}${viaSuffix(config)}`,
-      rows: (config) =>
-        marketsOf(config)
-          .slice(0, 5)
-          .map(({ title, symbol }) => ({ label: title, value: symbol })),
+      rows: (config) => marketsOf(config).map(({ title, symbol }) => ({ label: title, value: symbol })),
     },
     codes: {
       sources_disagree: {

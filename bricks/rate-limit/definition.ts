@@ -35,10 +35,6 @@ export const defineRateLimit = (version: number, clock: RunClock) =>
     editor: {
       autoWireHints: { aside: ['left'] },
       subtitle: ({ most, windowMs }) => `${most} in ${formatDuration(windowMs)}`,
-      rows: ({ most, windowMs }) => [
-        { label: 'Max runs', value: String(most) },
-        { label: 'Window', value: formatDuration(windowMs) },
-      ],
     },
     execute(context) {
       const { config, inputs, state, remember, explain } = context

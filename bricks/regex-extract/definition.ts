@@ -91,7 +91,7 @@ export const defineRegexExtract = (version: 1 | 2 | 3) =>
       subtitle: ({ pattern }) => pattern || 'The number in the text',
       rows: ({ pattern, group, take }) => [
         { label: 'Pattern', value: pattern || 'a number' },
-        { label: 'Group', value: group === '0' ? 'whole match' : group },
+        { label: 'Group', value: group === '0' ? 'whole match' : group, unlessDefault: 'group' },
         { label: 'Take', value: take ?? (pattern === '' ? 'the only one' : 'first') },
       ],
     },

@@ -36,7 +36,7 @@ const v1 = defineBrick({
   editor: {
     requiredTrigger: () => ({ brick: 'webhook' }),
     subtitle: () => 'To the webhook’s caller',
-    rows: ({ status }) => [{ label: 'Status', value: String(status) }],
+    rows: ({ status }) => [{ label: 'Status', value: String(status), unlessDefault: 'status' }],
   },
   codes: {
     nobody_to_answer: {

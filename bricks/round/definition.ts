@@ -58,10 +58,7 @@ export const defineRound = (version: number, digits: number) =>
     summaryPhrase: describe,
     editor: {
       subtitle: describe,
-      rows: (config) => [
-        { label: 'Round to', value: config.to === 'digits' ? `${config.digits} decimals` : `multiples of ${config.step}` },
-        { label: 'Rounding', value: config.rounding.replace('-', ' ') },
-      ],
+      rows: (config) => [{ label: 'Rounding', value: config.rounding.replace('-', ' ') }],
     },
     codes: {
       bad_step: {

@@ -71,7 +71,7 @@ export const defineStorageRead = (version: keyof typeof CONFIGS) =>
           ? { label: 'CID', value: config.cid === '' ? 'wired' : config.cid }
           : { label: 'Object', value: parseUrl(config.url).pathname },
         ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
-        { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+        { label: 'Timeout', value: formatDuration(config.timeoutMs), unlessDefault: 'timeoutMs' },
       ],
     },
     execute: (context) => readPlainFile(version, context.config, context),

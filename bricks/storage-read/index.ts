@@ -59,7 +59,7 @@ const v5 = defineBrick({
         ? { label: 'Object', value: parseUrl(config.url).pathname }
         : { label: config.from === 'ipfs' ? 'CID' : 'ID', value: addressOf(config, {}) || 'wired' },
       ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
-      { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+      { label: 'Timeout', value: formatDuration(config.timeoutMs), unlessDefault: 'timeoutMs' },
     ],
   },
   execute: (context) =>

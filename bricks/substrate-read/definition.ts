@@ -50,7 +50,7 @@ export const substrateReadAt = (version: number, readText: ArgumentTextReader) =
       rows: (config) => [
         { label: 'Chain', value: substrateChainName(config.chain) },
         { label: 'Reads', value: nameOf(config) },
-        { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' ') },
+        { label: 'At block', value: config.block === 'given' ? config.blockId : config.block.replaceAll('-', ' '), unlessDefault: 'block' },
       ],
     },
     async execute(context) {

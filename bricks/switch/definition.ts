@@ -38,10 +38,7 @@ export const switchBrick = defineBrick({
   summaryPhrase: ({ cases }) => `take the branch ${cases.map(({ name }) => name).join(', ')} or ${OTHERWISE}`,
   editor: {
     subtitle: ({ by, cases }) => `${cases.length + 1} branches by ${by}`,
-    rows: ({ cases, by }) => [
-      ...cases.slice(0, 4).map(({ name, when }) => ({ label: name, value: by === 'value' ? `= ${when}` : when })),
-      { label: OTHERWISE, value: 'all others' },
-    ],
+    rows: ({ cases, by }) => cases.map(({ name, when }) => ({ label: name, value: by === 'value' ? `= ${when}` : when })),
   },
   execute(context) {
     const { branch, reason } = chooseCase(context)

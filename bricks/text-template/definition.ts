@@ -28,10 +28,7 @@ export const defineTextTemplate = (version: 1 | 2 | 3 | 4) =>
     summaryPhrase: ({ template }) => `write “${shorten(template)}”`,
     editor: {
       subtitle: ({ template }) => shorten(template),
-      rows: ({ inputs }) =>
-        Object.entries(inputs)
-          .slice(0, 5)
-          .map(([label, value]) => ({ label, value })),
+      rows: ({ inputs }) => Object.entries(inputs).map(([label, value]) => ({ label, value })),
     },
     codes: {
       unknown_placeholder: {

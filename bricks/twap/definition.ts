@@ -36,10 +36,7 @@ export const twapDefinition = defineBrick({
   editor: {
     autoWireHints: { aside: ['covered', 'full'] },
     subtitle: ({ windowMs }) => `Over ${formatDuration(windowMs)}`,
-    rows: ({ windowMs, untilFull }) => [
-      { label: 'Window', value: formatDuration(windowMs) },
-      { label: 'Until full', value: untilFull },
-    ],
+    rows: ({ untilFull }) => [{ label: 'Until full', value: untilFull }],
   },
   state: { averages: true, comparisonWindow: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }) },
 })

@@ -1,5 +1,5 @@
 import type { Edge, Node, Position } from '@xyflow/react'
-import type { BrickLayout } from '@/app/_graph/brick-layout'
+import { type BrickLayout, labelOfPort } from '@/app/_graph/brick-layout'
 import type { Box, Point } from '@/app/_graph/geometry'
 import type { Graph, GraphNode, Wire } from '@/engine/core'
 import { routeWire } from '../edit/layout/route'
@@ -169,7 +169,12 @@ export class FlowElementCache {
       const refused = invalidWires.has(`${to.node}.${to.port}`)
       const selected = selectedWires.has(key)
       const className = !(ends.from.disabled || ends.to.disabled) ? '' : bypassedWires.has(wire) ? 'wire-passing' : 'wire-cut'
-      const ariaLabel = cardTexts.names.wire(ends.fromLayout.title, from.port, ends.toLayout.title, to.port)
+      const ariaLabel = cardTexts.names.wire(
+        ends.fromLayout.title,
+        labelOfPort(ends.fromLayout, from.port, 'output'),
+        ends.toLayout.title,
+        labelOfPort(ends.toLayout, to.port, 'input'),
+      )
       const data = before?.data && before.data.wire === wire && before.data.refused === refused && sameRoute(before.data, way)
       const kept =
         data && before.selected === selected && before.className === className && before.ariaLabel === ariaLabel ? before : undefined

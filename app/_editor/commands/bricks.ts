@@ -1,6 +1,7 @@
 import { setDisabled } from '../edit/disable'
 import { describeSelection, partsOf } from '../edit/parts'
 import { removeKeepingWires } from '../edit/remove-keeping'
+import { describeWireEnd } from '../show/port-names'
 import { wireKey } from '../state/wire-key'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
@@ -47,14 +48,26 @@ export const insertBrick = defineCommand({
   },
 })
 
+const oneBrickSelected = ({ graph, selection }: CommandContext): boolean | string =>
+  (selection.size === 1 && graph.nodes.some(({ id }) => selection.has(id))) || editorTexts.refusals.selectOne
+
+export const renameBrick = defineCommand({
+  id: 'edit.rename-brick',
+  title: titles.renameBrick,
+  group: 'Edit',
+  keys: 'F2',
+  menus: ['brick'],
+  when: oneBrickSelected,
+  run: ({ selection, state }) => state.set({ aside: 'brick', editing: [...selection][0] }),
+})
+
 export const addNext = defineCommand({
   id: 'edit.add-next',
   title: titles.addNext,
   group: 'Edit',
   keys: 'A',
   menus: ['brick'],
-  when: ({ graph, selection }) =>
-    (selection.size === 1 && graph.nodes.some(({ id }) => selection.has(id))) || editorTexts.refusals.selectOne,
+  when: oneBrickSelected,
   run: ({ selection, state, shell }) => {
     const [node] = selection
     const popoverPosition = node === undefined ? undefined : state.canvas?.nextBrickPopoverPosition(node)
@@ -78,7 +91,7 @@ export const removeKeeping = defineCommand({
     const joined = texts.joined(describeSelection(graph, bricks), edit.joined.length)
     if (edit.lost.length === 0) state.announce(joined)
     else {
-      const lost = texts.lostOnes(edit.lost.map(({ to }) => `${to.node} ${to.port}`))
+      const lost = texts.lostOnes(edit.lost.map(({ to }) => describeWireEnd(state, to, 'input')))
       state.announce(`${joined} ${lost}`)
       shell.refuse(texts.lost, lost)
     }

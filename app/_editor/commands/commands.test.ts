@@ -66,10 +66,15 @@ describe('the command registry', () => {
     expect(new Set(commands.map(({ title }) => title)).size).toBe(commands.length)
   })
 
-  it('gives no shortcut to two commands, and finds each by its keys', () => {
+  it('renames the selected brick with F2, or else the workflow', () => {
+    expect(commandFor(commands, press('F2'), false)?.id).toBe('edit.rename-brick')
+    expect(commandFor(commands, press('F2'), false, ({ when }) => when === undefined)?.id).toBe('workflow.rename')
+  })
+
+  it('gives no shortcut but F2 to two commands, and finds each by its keys', () => {
     for (const command of commands) {
       if (command.native) continue
-      for (const keys of keysOf(command))
+      for (const keys of keysOf(command).filter((one) => one !== 'F2'))
         expect(`${keys}: ${commandFor(commands, pressOf(keys), false)?.id}`).toBe(`${keys}: ${command.id}`)
     }
   })

@@ -1,4 +1,5 @@
-import { expandGraph, findBrick, outermostId, type Step } from '@/engine/core'
+import { expandGraph, outermostId, type Step } from '@/engine/core'
+import { stepName } from '../show/step-names'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 import { dryRunDisabledReason } from './workflow'
@@ -125,7 +126,7 @@ export const pauseHere = defineCommand({
     if (on) pauses.add(step.id)
     else pauses.delete(step.id)
     state.set({ dry: { ...state.dry, pauses } })
-    state.announce(editorTexts.dry.pauseSaid(findBrick(state.catalogue, step.brick, step.version)?.title ?? step.id, on))
+    state.announce(editorTexts.dry.pauseSaid(stepName(state.history.present, state.catalogue, step.id), on))
   },
 })
 

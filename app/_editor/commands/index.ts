@@ -32,6 +32,8 @@ export const commands: readonly Command[] = [
   workflow.save,
   versions.nameVersion,
   versions.versions,
+  // F2 renames the selected brick, or else the workflow.
+  bricks.renameBrick,
   workflow.rename,
   workflow.share,
   workflow.publish,

@@ -38,9 +38,18 @@ export function matchesKeys(press: KeyPress, keys: string): boolean {
 export const keysOf = ({ keys }: Pick<Command, 'keys'>): readonly string[] =>
   keys === undefined ? [] : typeof keys === 'string' ? [keys] : keys
 
-/** Finds the command for a key press. While the user is typing, only commands with `inFields` match. */
-export function commandFor(commands: readonly Command[], press: KeyPress, typing: boolean): Command | undefined {
-  return commands.find(
+/**
+ * Finds the command for a key press. While the user is typing, only commands with `inFields` match. Of several commands with one shortcut, it is
+ * the first that is available.
+ */
+export function commandFor(
+  commands: readonly Command[],
+  press: KeyPress,
+  typing: boolean,
+  isAvailable: (command: Command) => boolean = () => true,
+): Command | undefined {
+  const matching = commands.filter(
     (command) => !command.native && (!typing || command.inFields) && keysOf(command).some((keys) => matchesKeys(press, keys)),
   )
+  return matching.find(isAvailable) ?? matching[0]
 }

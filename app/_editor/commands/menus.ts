@@ -9,7 +9,7 @@ const COLOURS = PART_COLOURS.map((colour) => `edit.colour-${colour}`)
 /** The command ids of each menu, in sections with separators between them. The main actions come first, and destructive ones last. */
 const MENU_SECTIONS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
   brick: [
-    ['view.inspect', 'edit.add-next', 'edit.connect'],
+    ['view.inspect', 'edit.rename-brick', 'edit.add-next', 'edit.connect'],
     ['edit.cut', 'edit.copy', 'edit.paste', 'edit.duplicate'],
     ['edit.group', 'edit.ungroup', 'view.zoom-selection'],
     ['custom.save', 'custom.open', 'custom.unpack'],

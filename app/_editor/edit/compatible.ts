@@ -1,6 +1,6 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
 import { type Brick, type OutputTypes, outputTypes } from '@/bricks/kit'
-import { explainPortMismatch, type Graph, type NodeView, type PortRef, typeOf } from '@/engine/core'
+import { explainPortMismatch, type Graph, type NodeView, type PortRef, portLabel, typeOf } from '@/engine/core'
 import { connectTexts } from '../texts/connect'
 
 const texts = connectTexts.refusedWires
@@ -16,8 +16,8 @@ export function invalidWireReason(graph: Graph, views: Readonly<Record<string, N
   if (from.node === to.node) return texts.itself
   const type = views[from.node]?.outputs[from.port]
   const port = views[to.node]?.inputs[to.port]
-  if (type === undefined) return texts.untyped(from.port, from.node)
-  if (!port) return texts.noInput(to.port)
+  if (type === undefined) return texts.untyped(portLabel(from.port), graph.nodes.find(({ id }) => id === from.node)?.name ?? from.node)
+  if (!port) return texts.noInput(portLabel(to.port))
   const reason = explainPortMismatch(typeOf(type), port)
   if (reason) return reason
   return reaches(graph, to.node, from.node) ? texts.circle : undefined
@@ -52,7 +52,7 @@ export function candidatesFor(
         .map(([port, { title, accepts, wired }]) => ({ node: id, port, title, type: wired ?? accepts[0] ?? 'json' }))
     return Object.entries(view.outputs)
       .filter(([port]) => invalidWireReason(graph, views, { node: id, port }, end) === undefined)
-      .map(([port, type]) => ({ node: id, port, title: port, type }))
+      .map(([port, type]) => ({ node: id, port, title: portLabel(port), type }))
   })
 }
 

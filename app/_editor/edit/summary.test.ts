@@ -30,7 +30,7 @@ const START: [string, string][] = [
 
 it('speaks of what reaches the end, in the order of the wires', () => {
   const rounded = say(drawn(...START, ['median.value', 'bound.value'], ['bound.value', 'round.value'], ['round.value', 'feed-write.value']))
-  expect(rounded).toMatch(/keep .*round .*write /)
+  expect(rounded).toMatch(/refuse a value below 0, round .*write /)
   const past = drawn(...START, ['median.value', 'round.value'], ['median.value', 'feed-write.value'])
   expect(say(past)).not.toMatch(/round/)
 })

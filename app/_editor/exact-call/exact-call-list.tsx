@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import { Badge } from '@/app/_ui/display/badge'
-import type { Entered, ExactArgument, ExactCall } from '@/engine/core'
+import { type Entered, type ExactArgument, type ExactCall, portLabel } from '@/engine/core'
 import { exactCallTexts as texts } from './texts'
 
 interface ExactCallListProps {
@@ -96,7 +96,7 @@ function EnteredValue({ entered, titleOf }: { entered: Entered } & Pick<ExactCal
     case 'wire':
       return (
         <>
-          <span className="block">{texts.wire(titleOf(entered.from.node), entered.from.port)}</span>
+          <span className="block">{texts.wire(titleOf(entered.from.node), portLabel(entered.from.port))}</span>
           {entered.text !== undefined && <Exact>{entered.text}</Exact>}
         </>
       )

@@ -1,4 +1,4 @@
-import { type Catalogue, findBrick, type Graph, isCustom } from '@/engine/core'
+import { brickLabel, type Catalogue, findBrick, type Graph, isCustom, portLabel } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
 import { editorTexts } from '../texts'
 
@@ -7,12 +7,14 @@ export function describeBrickInGraph(graph: Graph, catalogue: Catalogue, compile
   const texts = editorTexts.say
   const titleOf = (other: string) => {
     const node = graph.nodes.find((one) => one.id === other)
-    return (node && findBrick(catalogue, node.brick, node.version)?.title) ?? node?.brick ?? other
+    return node ? brickLabel(node, findBrick(catalogue, node.brick, node.version)) : other
   }
   const node = graph.nodes.find((one) => one.id === id)
   const brick = node && findBrick(catalogue, node.brick, node.version)
-  const sources = graph.wires.filter(({ to }) => to.node === id).map(({ from, to }) => texts.from(to.port, titleOf(from.node)))
-  const targets = graph.wires.filter(({ from }) => from.node === id).map(({ from, to }) => texts.to(from.port, titleOf(to.node)))
+  const sources = graph.wires
+    .filter(({ to }) => to.node === id)
+    .map(({ from, to }) => texts.from(portLabel(to.port, compiled.views[id]?.inputs[to.port]), titleOf(from.node)))
+  const targets = graph.wires.filter(({ from }) => from.node === id).map(({ from, to }) => texts.to(portLabel(from.port), titleOf(to.node)))
   const problems = compiled.result.diagnostics.filter((one) => one.node === id)
   return [
     texts.brick(titleOf(id), brick && isCustom(node) ? 'custom' : (brick?.kind ?? texts.unknown)),

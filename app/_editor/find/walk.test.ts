@@ -34,7 +34,7 @@ describe('a walk along the wires', () => {
 describe('a brick in words', () => {
   it('says what it is, what it is wired to and what is wrong', () => {
     expect(describeBrickInGraph(feed, catalogue, compileGraph(feed, catalogue), 'agree')).toBe(
-      'Median, agree brick. Inputs: value from Price oracle. Outputs: value to Deviation.',
+      'Median, agree brick. Inputs: Value from Price oracle. Outputs: Value to Deviation.',
     )
     const lone = addNode(emptyGraph(), { id: 'median', version: 1 }, { x: 0, y: 0 }).graph
     expect(describeBrickInGraph(lone, catalogue, compileGraph(lone, catalogue), 'median')).toMatch(

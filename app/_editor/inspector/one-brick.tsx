@@ -17,6 +17,7 @@ import { useRun } from '../commands/use-run'
 import { nextProblem } from '../commands/view'
 import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
+import { BrickName } from './brick-name'
 import { ConfigForm } from './config-form'
 import { BrickData } from './data/brick-data'
 import { FormEnvironmentProvider } from './form-environment'
@@ -65,15 +66,15 @@ function BrickDetails({ node }: { node: GraphNode }) {
   const hasField = (one: Diagnostic) => fields.has(one.path?.split('.')[0] ?? '') || typedInputOf(one, node, { wires }) !== undefined
   const { runsOn } = editorTexts.inspector
   const runsOnText = zone && (zone === 'worker' ? runsOn.worker(n) : brick?.kind === 'effect' ? runsOn.told : runsOn[zone])
-  const about = definition
-    ? instanceTexts.about(definition.version)
-    : [brick && kindName(brick.kind), runsOnText].filter(Boolean).join(' · ')
+  const title = brick?.title ?? node.brick
+  const kind = node.name === undefined ? brick && kindName(brick.kind) : title
+  const about = definition ? instanceTexts.about(definition.version) : [kind, runsOnText].filter(Boolean).join(' · ')
   return (
     <FormEnvironmentProvider environment={environment}>
       <header className="flex items-center gap-2.5 px-4 pt-3 pb-2.5">
         <BrickTile name={brick?.icon} dashed={!brick} />
         <div className="min-w-0 flex-1">
-          <h2 className="truncate font-strong text-sm leading-tight">{brick?.title ?? node.brick}</h2>
+          <BrickName key={node.id} node={node} title={title} />
           <p className="truncate text-ink-3 text-xs">{about}</p>
         </div>
         {brick && (

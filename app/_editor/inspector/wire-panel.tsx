@@ -1,5 +1,6 @@
 'use client'
 import { ArrowRight, CircleAlert, Trash2 } from 'lucide-react'
+import { labelOfPort } from '@/app/_graph/brick-layout'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import { Button } from '@/app/_ui/controls/button'
 import { expandGraph, innerOutput, type Wire } from '@/engine/core'
@@ -53,9 +54,9 @@ export function WirePanel({ wire }: { wire: Wire }) {
       <p className="figures break-all text-2xs text-ink-3">{type}</p>
       <div className="flex flex-col gap-1 text-xs">
         {[
-          { end: wire.from, brickLayout: from, label: texts.from },
-          { end: wire.to, brickLayout: to, label: texts.to },
-        ].map(({ end, brickLayout, label }) => (
+          { end: wire.from, brickLayout: from, label: texts.from, port: labelOfPort(from, wire.from.port, 'output') },
+          { end: wire.to, brickLayout: to, label: texts.to, port: labelOfPort(to, wire.to.port, 'input') },
+        ].map(({ end, brickLayout, label, port }) => (
           <button
             key={label}
             type="button"
@@ -64,7 +65,7 @@ export function WirePanel({ wire }: { wire: Wire }) {
           >
             <span className="w-9 shrink-0 text-ink-3">{label}</span>
             <span className="min-w-0 flex-1 truncate font-medium">{brickLayout?.title ?? end.node}</span>
-            <span className="figures truncate text-2xs text-ink-3">{end.port}</span>
+            <span className="truncate text-2xs text-ink-3">{port}</span>
             <ArrowRight size={12} aria-hidden="true" className="shrink-0 text-ink-3" />
           </button>
         ))}

@@ -1,5 +1,6 @@
 'use client'
 import { useState } from 'react'
+import { labelOfPort } from '@/app/_graph/brick-layout'
 import { BrickIcon } from '@/app/_graph/marks/brick-icon'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import { Field } from '@/app/_ui/controls/field'
@@ -10,7 +11,7 @@ import { autoWirePorts } from '@/bricks/kit'
 import { findBrick } from '@/engine/core'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { adaptAddedBrick } from '../edit/adapt-added-brick'
-import { candidatesFor } from '../edit/compatible'
+import { type Candidate, candidatesFor } from '../edit/compatible'
 import { connect } from '../edit/nodes'
 import { useEditor, useEditorStore } from '../state/context'
 import { connectTexts } from '../texts/connect'
@@ -31,7 +32,7 @@ export function ConnectDialog({ node }: { node: string }) {
       port,
       type,
       direction: 'from' as const,
-      label: texts.outputPort(port),
+      label: texts.outputPort(labelOfPort(brickLayout, port, 'output')),
     })),
     ...Object.entries(view?.inputs ?? {}).map(([port, { accepts, wired, title }]) => ({
       key: `to ${port}`,
@@ -50,13 +51,13 @@ export function ConnectDialog({ node }: { node: string }) {
   const end = ends.find(({ key }) => key === chosen)
   const close = () => store.getState().set({ overlay: undefined })
   const candidates = end ? candidatesFor(graph, views, { node, port: end.port }, end.direction) : []
-  function choose(other: { node: string; port: string }) {
+  function choose(other: Candidate) {
     if (!end) return
     const own = { node, port: end.port }
     const state = store.getState()
     const [from, to] = end.direction === 'from' ? [own, other] : [other, own]
     state.add({ graph: adaptAddedBrick(connect(state.history.present, from, to).graph, views, to.node) })
-    state.announce(texts.connectedTo(brickLayouts.get(other.node)?.title ?? other.node, other.port))
+    state.announce(texts.connectedTo(brickLayouts.get(other.node)?.title ?? other.node, other.title))
     toast.ok(texts.done, { id: 'connected' })
     close()
   }
@@ -89,7 +90,7 @@ export function ConnectDialog({ node }: { node: string }) {
               nothing={texts.nothing}
               choices={candidates.map((one) => ({
                 id: `${one.node}.${one.port}`,
-                title: `${brickLayouts.get(one.node)?.title ?? one.node}, ${one.port}`,
+                title: `${brickLayouts.get(one.node)?.title ?? one.node}, ${one.title}`,
                 note: `${one.node} · ${one.type}`,
                 icon: <BrickIcon name={brickLayouts.get(one.node)?.icon} />,
                 end: <TypeGlyph type={one.type} size={12} />,

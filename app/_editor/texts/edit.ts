@@ -3,6 +3,8 @@ export const editTexts = {
   edit: {
     titles: {
       add: 'Add a brick',
+      renameBrick: 'Rename brick',
+      brickName: 'Name of the brick',
       addNext: 'Add next brick…',
       insert: 'Insert a brick here…',
       undo: 'Undo',

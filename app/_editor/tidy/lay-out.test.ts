@@ -22,6 +22,7 @@ const brickLayout = (id: string): BrickLayout => ({
   kind: 'transform',
   rows: [],
   bodyRows: 0,
+  portsHeight: 56,
   ports: [
     { id: 'value', type: 'decimal', side: 'left', x: 0, y: 60, optional: false, wired: true, title: 'in' },
     { id: 'more', type: 'decimal', side: 'left', x: 0, y: 84, optional: true, wired: true, title: 'more' },

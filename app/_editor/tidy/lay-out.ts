@@ -4,6 +4,7 @@ import { type Point, snap } from '@/app/_graph/geometry'
 import type { Graph, Group } from '@/engine/core'
 import { FRAME, groupBoxes, slotY } from '../edit/layout/group-frame'
 import { groupKey } from '../edit/parts'
+import { findStacks } from './stacks'
 import { triggerAbove, triggerPosition } from './trigger-above'
 import { wrapRows } from './wrap-rows'
 
@@ -16,7 +17,7 @@ const OPTIONS = {
   'elk.spacing.nodeNode': '48',
   // A signal wire steps down to the next brick, and needs room for that even after a dry run has added footers.
   'elk.spacing.edgeNode': '24',
-  'elk.layered.spacing.nodeNodeBetweenLayers': '94',
+  'elk.layered.spacing.nodeNodeBetweenLayers': '80',
   'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
   'elk.layered.nodePlacement.favorStraightEdges': 'true',
 } as const
@@ -24,7 +25,7 @@ const OPTIONS = {
 /** The layout engine: elkjs, on this thread or in a Web Worker. */
 type Layout = (root: ElkNode) => Promise<ElkNode>
 
-/** A unit of the layout: a brick, or a group with its bricks’ relative positions. */
+/** A unit of the layout: a brick, or a group or stack with its bricks’ relative positions. */
 interface Block {
   node: ElkNode
   /** The position of each brick within the block, by id. */
@@ -32,8 +33,8 @@ interface Block {
 }
 
 /**
- * Computes positions for all bricks, from left to right along the data flow and by zone. A long graph wraps into rows, and a group’s bricks
- * stay together.
+ * Computes positions for all bricks, from left to right along the data flow and by zone. A long graph wraps into rows, a group’s bricks stay
+ * together, and a brick that a signal starts goes below its source where it can.
  */
 export async function layOut(graph: Graph, brickLayouts: ReadonlyMap<string, BrickLayout>, layout: Layout): Promise<Map<string, Point>> {
   const groupFrames = groupBoxes(graph, brickLayouts)
@@ -47,17 +48,24 @@ export async function layOut(graph: Graph, brickLayouts: ReadonlyMap<string, Bri
           ...entering.map(({ to }, index) => port(portId('in', to), 'left', { x: 0, y: slotY(index) })),
           ...leaving.map(({ from }, index) => port(portId('out', from), 'right', { x: box.width, y: slotY(index) })),
         ]
-      : framePorts(graph, brickLayouts, group, at)
+      : framePorts(graph, brickLayouts, at)
     const size = group.collapsed ? { width: box.width, height: box.height } : at.size
     blocks.set(groupKey(group), { node: blockOf(groupKey(group), size, ports, zoneOf(brickLayouts, group)), inside: at.positions })
   }
+  const isPlaced = (id: string) => groupByBrick.has(id) || id === above?.trigger
+  const headByBrick = new Map<string, string>()
+  for (const stack of findStacks(graph, brickLayouts, isPlaced)) {
+    const { head, size, positions } = stack
+    blocks.set(head, { node: blockOf(head, size, framePorts(graph, brickLayouts, stack), brickLayouts.get(head)?.zone), inside: positions })
+    for (const id of positions.keys()) headByBrick.set(id, head)
+  }
   for (const { id } of graph.nodes)
-    if (!groupByBrick.has(id) && id !== above?.trigger)
+    if (!isPlaced(id) && !headByBrick.has(id))
       blocks.set(id, { node: nodeOf(id, brickLayouts.get(id)), inside: new Map([[id, { x: 0, y: 0 }]]) })
 
   const blockAt = (id: string): string => {
     const group = groupByBrick.get(id)
-    return group ? groupKey(group) : id
+    return group ? groupKey(group) : (headByBrick.get(id) ?? id)
   }
   const laidOut = await layout({
     id: 'graph',
@@ -65,8 +73,14 @@ export async function layOut(graph: Graph, brickLayouts: ReadonlyMap<string, Bri
     children: [...blocks.values()].map(({ node }) => node),
     edges: edgesOf(graph, ({ from, to }) => blocks.has(blockAt(from)) && blocks.has(blockAt(to)) && blockAt(from) !== blockAt(to)),
   })
+  const links = graph.wires.map(({ from, to }) => {
+    const source = brickLayouts.get(from.node)
+    const isValue = source?.ports.some(({ id, side }) => id === from.port && side === 'right') === true
+    return { from: blockAt(from.node), to: blockAt(to.node), isRibbon: isValue && source?.zone === 'worker' && !source.agreed }
+  })
   const corners = wrapRows(
     new Map((laidOut.children ?? []).map(({ id, x = 0, y = 0, width = 0, height = 0 }) => [id, { ...snap({ x, y }), width, height }])),
+    links,
   )
   const positions = new Map(
     [...blocks].flatMap(([key, { inside }]) => {
@@ -74,7 +88,7 @@ export async function layOut(graph: Graph, brickLayouts: ReadonlyMap<string, Bri
       return [...inside].map(([id, { x, y }]): [string, Point] => [id, snap({ x: corner.x + x, y: corner.y + y })])
     }),
   )
-  if (above) positions.set(above.trigger, triggerPosition(above, corners, brickLayouts, blockAt))
+  if (above) positions.set(above.trigger, triggerPosition(above, positions, corners, brickLayouts))
   return positions
 }
 
@@ -127,14 +141,9 @@ function collapsedBlock(graph: Graph, { nodes }: Group, box: Point & BlockConten
   }
 }
 
-/** Projects the ports of a group’s bricks onto the left and right edges of its frame. */
-function framePorts(
-  graph: Graph,
-  brickLayouts: ReadonlyMap<string, BrickLayout>,
-  { nodes }: Group,
-  { positions, size }: BlockContent,
-): ElkPort[] {
-  const members = new Set(nodes)
+/** Projects the ports of the bricks in a group or stack onto the left and right edges of its frame. */
+function framePorts(graph: Graph, brickLayouts: ReadonlyMap<string, BrickLayout>, { positions, size }: BlockContent): ElkPort[] {
+  const members = new Set(positions.keys())
   const at = (brick: string, id: string): number =>
     (positions.get(brick)?.y ?? 0) + (brickLayouts.get(brick)?.ports.find((one) => one.id === id)?.y ?? 24)
   const entering = graph.wires.filter(({ from, to }) => members.has(to.node) && !members.has(from.node))

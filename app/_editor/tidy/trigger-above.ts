@@ -27,17 +27,17 @@ export function triggerAbove(
 }
 
 /**
- * Returns the trigger’s position, above the first brick that it starts. `corners` has the positions of bricks and groups, and `blockAt`
- * says which of them a brick is in.
+ * Returns the trigger’s position, above the first brick that it starts. `positions` has those of the other bricks, and `corners`
+ * those of the units of the layout, which include the frames of groups.
  */
 export function triggerPosition(
   { trigger, starts }: TriggerPlacement,
+  positions: ReadonlyMap<string, Point>,
   corners: ReadonlyMap<string, Point>,
   brickLayouts: BrickLayouts,
-  blockAt: (brick: string) => string,
 ): Point {
   const started = starts.flatMap((id) => {
-    const corner = corners.get(blockAt(id))
+    const corner = positions.get(id)
     return corner ? [{ id, ...corner }] : []
   })
   const first = started.sort((a, b) => a.x - b.x || a.y - b.y)[0]
@@ -46,5 +46,5 @@ export function triggerPosition(
   const width = brickLayouts.get(first.id)?.width ?? triggerLayout.width
   // The trigger goes above the whole column, not only above the brick that it starts.
   const column = [...corners.values()].filter(({ x }) => Math.abs(x - first.x) < width).map(({ y }) => y)
-  return snap({ x: first.x + (width - triggerLayout.width) / 2, y: Math.min(first.y, ...column) - triggerLayout.height - 48 })
+  return snap({ x: first.x + (width - triggerLayout.width) / 2, y: Math.min(first.y, ...column) - triggerLayout.height - 64 })
 }

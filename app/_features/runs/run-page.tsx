@@ -146,6 +146,7 @@ export function RunBody({
     )
   const sources = run.sources && run.sources.length > 1 && (
     <RunSourcesCard
+      brickNames={run.brickNames}
       sources={run.sources}
       editableRun={run.role === 'viewer' ? undefined : run.id}
       chains={[...chains, ...substrateChains]}

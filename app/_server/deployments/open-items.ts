@@ -10,6 +10,7 @@ import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { deploymentUnknown } from '../queries/deployment-rows'
 import { findShortfalls } from '../safe-grants/shortfalls'
+import { findBrickNames } from './brick-names'
 
 const MAX_RUN_NUMBER = 2 ** 31 - 1
 /** A cursor holds a run’s number and a slot. It cannot hold a sign, so the slot is stored plus one. */
@@ -97,9 +98,10 @@ export async function listOpenItems({ params: { id }, query: { limit, before } }
   const [calls, versions] = await Promise.all([describeCalls(runIds), findSteps(runIds)])
   const shortfalls = await findShortfalls(page)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
+  const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
   const items = page.map(({ chain, receiver, validUntilMs, openedMs, ...item }, at) => ({
     ...item,
-    reason: withBrickTitles(item.reason, versions.find(({ runs }) => runs.includes(item.runId))?.steps ?? [], catalogue),
+    reason: withBrickTitles(item.reason, versions.find(({ runs }) => runs.includes(item.runId))?.steps ?? [], catalogue, names[at]),
     ...(item.key === FENCE_KEY && { holdsCalls: true }),
     ...calls.get(`${item.runId}/${item.slot}`),
     target: chain === null || receiver === null ? null : { chain, receiver },

@@ -1,5 +1,5 @@
 import { hostOf } from '@/bricks/kit'
-import { type BundleContent, demoStepsOf, findBrick, isDemoHost } from '@/engine/core'
+import { type BundleContent, demoStepsOf, findBrick, type GivenNames, isDemoHost } from '@/engine/core'
 import type { sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 
@@ -14,13 +14,13 @@ export function publicPathOf(url: unknown, host: string): string | undefined {
   return pathname.replace(/[^/]+/g, (segment) => (SENSITIVE_SEGMENT.test(segment) ? '…' : segment))
 }
 
-/** Describes each source for people, in the order of `sourceStatisticsOf`: its brick’s title, its path, and whether its data is generated. */
-export function labelSources(content: Pick<BundleContent, 'plan'>, sources: ReturnType<typeof sourceStepsOf>) {
+/** Describes each source for people, in the order of `sourceStatisticsOf`: its brick’s name or title, its path, and whether its data is generated. */
+export function labelSources(content: Pick<BundleContent, 'plan'>, sources: ReturnType<typeof sourceStepsOf>, names?: GivenNames) {
   const demoSteps = demoStepsOf(content, catalogue)
   const demoFlag = (isDemo: boolean) => (isDemo ? ({ usesDemoData: true } as const) : {})
   return sources.flatMap(({ node, name, listed }) => {
     const step = content.plan.steps.find(({ id }) => id === node)
-    const title = step && findBrick(catalogue, step.brick, step.version)?.title
+    const title = names?.get(node) ?? (step && findBrick(catalogue, step.brick, step.version)?.title)
     if (listed.length > 0) return listed.map(({ url }) => ({ title, ...demoFlag(isDemoHost(hostOf(url))) }))
     return [{ title, path: publicPathOf(step?.config.url, name), ...demoFlag(demoSteps.includes(node)) }]
   })

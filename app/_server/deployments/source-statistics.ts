@@ -4,6 +4,7 @@ import type { BundleContent } from '@/engine/core'
 import { createLruCache, loadRunDigest, type SourceSample, samplesOf, sourceStatisticsOf, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
+import { findBrickNames } from './brick-names'
 import { labelSources } from './source-labels'
 
 export const MAX_RUNS = 100
@@ -42,7 +43,7 @@ export async function findSourceStatistics(
     samples.push(...(await cache.once(run.id, () => load(run.id))))
     times.push(run.atMs)
   }
-  const labels = labelSources(content, sources)
+  const labels = labelSources(content, sources, await findBrickNames(db, id, version))
   return {
     window: times.length === 0 ? null : { runs: times.length, fromMs: Math.min(...times), toMs: Math.max(...times) },
     list: sourceStatisticsOf(sources, samples).map((source, index) => ({ ...source, ...labels[index] })),

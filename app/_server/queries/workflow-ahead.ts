@@ -4,9 +4,9 @@ import { expandGraph, type Graph, graphSchema } from '@/engine/core'
 import { Prisma } from '@/prisma/client/client'
 import type { Database, Transaction } from '../database'
 
-/** SQL expression: the part of a graph that affects runs, which is its bricks without positions and its wires, regardless of order. */
+/** SQL expression: the part of a graph that affects runs, which is its bricks without positions and names, and its wires, regardless of order. */
 const graphSemanticsSql = (graph: Prisma.Sql): Prisma.Sql =>
-  Prisma.sql`(select jsonb_agg(node - 'position' order by node->>'id') from jsonb_array_elements(${graph}->'nodes') as node),
+  Prisma.sql`(select jsonb_agg(node - 'position' - 'name' order by node->>'id') from jsonb_array_elements(${graph}->'nodes') as node),
     (select jsonb_agg(wire order by wire) from jsonb_array_elements(${graph}->'wires') as wire)`
 
 /** Matches the JSON escapes that jsonb rejects, NUL and lone surrogates, unless their backslash is escaped itself. */
@@ -76,7 +76,7 @@ async function isAheadWhenExpanded(db: Database | Transaction, { id, version, re
 
 function expandedSemanticsOf(packed: Graph): string {
   const { nodes, wires } = expandGraph(packed).graph
-  return [...nodes.map(({ position: _, ...node }) => node), ...wires]
+  return [...nodes.map(({ position: _position, name: _name, ...node }) => node), ...wires]
     .map((part) => canonicalJson(part))
     .sort()
     .join()

@@ -20,6 +20,7 @@ import { hiddenDeployments } from '../access/hidden'
 import { bundleFacts } from '../bundles/bundles'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
+import { findBrickNames } from '../deployments/brick-names'
 import { findVersionGraph } from '../deployments/version-graphs'
 import { pageOf, readCursor } from '../http/pagination'
 import { findDemoRuns } from '../queries/demo-runs'
@@ -139,6 +140,7 @@ export async function readRun(
     const write = content.plan.steps.find(({ id, after }) => after !== undefined && (id === row.step || after === row.step))?.after
     return { ...toRunEffect(row), ...(write !== undefined && { write }) }
   })
+  const brickNames = await findBrickNames(db, run.deploymentId, run.version)
   const failedStep = isFailureStatus(summary.status)
     ? (rejected ?? failedStepOf(content, { reason: run.reason, slots, effects }))
     : undefined
@@ -166,6 +168,7 @@ export async function readRun(
     bundle: version.bundle.text,
     signed: z.json().parse(version.signedAct),
     graph: (await findVersionGraph(db, run.deploymentId, run.version)).graph,
+    ...(brickNames.size > 0 && { brickNames: Object.fromEntries(brickNames) }),
     events,
     observations: observations.map(({ worker, body, signature, hash, receivedMs, trace }) => ({
       worker,

@@ -7,13 +7,15 @@ export interface BrickRow {
   value: string
   /** The key of a note of the brick, which replaces `value` after a dry run: an amount, `waiting`, `closed` or an error code. */
   note?: string
+  /** The setting that the row shows, if its default says nothing, as a timeout’s does. The row is then shown only for another value. */
+  unlessDefault?: string
 }
 
 /** How the editor shows, finds and wires a brick. Nothing here affects a run. */
 export interface EditorHints<Config> {
   /** The line under the title on the canvas. */
   subtitle?(config: Config): string
-  /** The rows of the brick’s card on the canvas, at most five unless they have a `note`. */
+  /** The rows of the brick’s card on the canvas, which counts those that it has no room for. They should not repeat the subtitle. */
   rows?(config: Config): BrickRow[]
   /** The settings that the editor adds the brick with when it was found by one of these terms. The options of a select need no entry. */
   searchPresets?: readonly { terms: readonly string[]; settings: Readonly<Record<string, z.core.util.JSONType>> }[]

@@ -14,9 +14,7 @@ export const scriptDefinition = {
   editor: {
     subtitle: ({ code }: ScriptConfig) => firstLine(code),
     rows: ({ inputs, output }: ScriptConfig) => [
-      ...Object.entries(inputs)
-        .slice(0, 4)
-        .map(([label, value]) => ({ label, value })),
+      ...Object.entries(inputs).map(([label, value]) => ({ label, value })),
       { label: 'Result', value: output },
     ],
   },

@@ -3,6 +3,7 @@ import type { DeploymentActivity } from '../../adapters/prisma/store'
 import { namedHoldersOf } from '../../protocol/attest/holders'
 import { releasedRanges } from '../../protocol/attest/releases'
 import { MAX_QUEUE_WAIT_MS } from '../../protocol/chain-watch/sighting'
+import { withBrickNames } from '../../protocol/evaluate/brick-titles'
 import { deliveryFactsOf } from '../../protocol/health/delivery-facts'
 import type { HealthFacts } from '../../protocol/health/facts'
 import { feedStreaksOf } from '../../protocol/health/failing-feeds'
@@ -18,6 +19,7 @@ import { readBundle } from '../../workflow/bundle/make-bundle'
 import { findBrick } from '../../workflow/compile/catalogue'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
+import { loadBrickNames } from '../runs/load-brick-names'
 import { loadChainFacts } from './chain-facts'
 import type { Check, CheckScope, HealthDeps } from './checks/check'
 import { explainFailedRuns } from './checks/explain-failed-runs'
@@ -118,7 +120,14 @@ export async function assessDeployments(
     // If a run’s traces cannot be read in time, its finding keeps the run’s own reason.
     const failing = clock.monotonicMs() < explainUntilMs ? details.failing : null
     const explained = await explainFailedRuns(deps, one.activity, failing).catch(() => undefined)
-    one.health = healthOf({ ...one.facts, details: { ...details, explained, delayedRuns: runs.flatMap((run) => run ?? []) } }, nowMs)
+    const names = await loadBrickNames(deps, one.activity.id, one.activity.version)
+    const named = <Part extends { reason: string }>(part: Part | null) =>
+      part && { ...part, reason: withBrickNames(part.reason, names, names) }
+    const reasons = { firstOpenItem: named(details.firstOpenItem), failingFeeds: named(details.failingFeeds) }
+    one.health = healthOf(
+      { ...one.facts, details: { ...details, ...reasons, explained, delayedRuns: runs.flatMap((run) => run ?? []) } },
+      nowMs,
+    )
   })
   return new Map(assessed.map(({ activity, health }) => [activity.id, health]))
 }

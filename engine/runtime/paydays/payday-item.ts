@@ -6,6 +6,7 @@ import { triggerItem } from '../../protocol/record/lost-work'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { RuntimeDeps } from '../deps'
 import { requireTrigger } from '../runs/bundle-start'
+import { loadBrickNames } from '../runs/load-brick-names'
 import { skippedRun } from '../runs/new-run'
 import { explainUnpayable, type LoadedPayday, type Payment } from './load-payday'
 
@@ -31,7 +32,8 @@ export async function describeMissedPayday(
   const obstacle = await explainUnpayable(deps, payday)
   const jobs = unpaid.map(({ account }) => `“${account.jobName}”`).join(' and ')
   const result = problem ? `may not have been made, and the chain could not be read: ${problem}` : 'has not been made.'
-  const why = withBrickTitles(run?.reason ?? CAUSES[cause], bundle.content.plan.steps, deps.catalogue)
+  const names = await loadBrickNames(deps, deployment.id, version.n)
+  const why = withBrickTitles(run?.reason ?? CAUSES[cause], bundle.content.plan.steps, deps.catalogue, names)
   const reason = `The payment of ${jobs} that was due at ${formatTime(paydayMs)} ${result} ${why}`
   const remedy = obstacle ? `${obstacle} ${PAY_BY_HAND}` : PAY_REMEDY
   const input = requireTrigger(triggerOf(bundle.content, deps.catalogue, deployment.id)).input(paydayMs)

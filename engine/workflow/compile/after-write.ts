@@ -52,7 +52,7 @@ export function findAfterWrites(nodes: readonly ResolvedNode[]): AfterWrites {
       : (whyRefused(one, first.write) ??
         (needs.length > 1 && {
           code: 'both_results',
-          message: `${brick.title} would never run, because it needs ${first.write} to be both delivered and failed. “reason” goes with “failed”, and the other outputs with “delivered”. Use one step for each result, or join them with a Merge.`,
+          message: `${brick.title} would never run, because it needs ${first.write} to be both delivered and failed. “Reason” goes with “Failed”, and the other outputs with “Delivered”. Use one step for each result, or join them with a Merge.`,
         }))
     const isRepeat = sources.some(({ id }) => refused.has(id))
     if (error || isRepeat) refused.add(node.id)
@@ -70,7 +70,7 @@ export function findAfterWrites(nodes: readonly ResolvedNode[]): AfterWrites {
         code: 'revert_not_caught',
         node: node.id,
         port: first.port,
-        message: `${brick.title} does not fire if the call of ${first.write} reverts. Wire that write’s own output “failed” or “reason” instead.`,
+        message: `${brick.title} does not fire if the call of ${first.write} reverts. Wire that write’s own output “Failed” or “Reason” instead.`,
       })
     const joined = sources.filter(({ port }) => inputs[port]?.absent === 'omit')
     const early = joined.some(({ write }) => write) && joined.find(({ write }) => !write)

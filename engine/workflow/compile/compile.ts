@@ -68,7 +68,7 @@ export interface CompileOptions {
 }
 
 /**
- * Compiles a graph. The result depends on node ids, bricks, settings and wires only, never on positions, names or array order. Disabled
+ * Compiles a graph. The bundle depends on node ids, bricks, settings and wires only, never on positions, names or array order. Disabled
  * bricks are no part of it. The graph’s targets can add a warning. Custom bricks are expanded first: `nodes` has a view for each instance
  * and for each brick inside one.
  */
@@ -147,7 +147,8 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     const result = resolveNode(node, brick, known, typeFrom, catalogue, constants)
     if (areOutputsKnown(result.resolved)) outputs.set(id, result.resolved.outputs)
     if (typeof brick.outputs === 'function' && known.some(({ from }) => typeFrom(from) === undefined)) guessed.add(id)
-    resolved.push(result.resolved)
+    // The later checks name a brick by its title in their messages, so a named brick gets its name as the title.
+    resolved.push(node.name === undefined ? result.resolved : { ...result.resolved, brick: { ...brick, title: node.name } })
     const isWired = (port: string) => [...incoming.values()].flat().some(({ from }) => from.node === id && from.port === port)
     const isFromContract = (port: string) => comesFromContract(result.resolved.from[port], resolved)
     const versionContext = { ...workflow, isWired, isFromContract, inputs: result.resolved.inputTypes, constants }

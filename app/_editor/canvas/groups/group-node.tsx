@@ -2,6 +2,8 @@
 import { Handle, type NodeProps, Position } from '@xyflow/react'
 import { ChevronDown, ChevronRight, CircleAlert, TriangleAlert } from 'lucide-react'
 import { memo } from 'react'
+import { labelOfPort } from '@/app/_graph/brick-layout'
+import type { PortRef } from '@/engine/core'
 import { cx } from '../../../_ui/cx'
 import { foldGroup } from '../../commands/parts'
 import { useRun } from '../../commands/use-run'
@@ -11,6 +13,7 @@ import { useEditor, useEditorStore } from '../../state/context'
 import { wireKey } from '../../state/store'
 import { editorTexts } from '../../texts'
 import { cardTexts } from '../../texts/cards'
+import { useBrickLayouts } from '../nodes/brick-layouts-context'
 import type { GroupNode } from '../note-group-nodes'
 
 /** A group: a tinted frame with its name behind its bricks, or one box for all of them. */
@@ -65,18 +68,19 @@ export const GroupNodeView = memo(function GroupNodeView({ id, data: { drawn, wo
       </header>
       {isCollapsed && <p className="px-9 text-2xs text-ink-3 leading-tight">{editorTexts.inspector.bricks(group.nodes.length)}</p>}
       {entering.map((wire, at) => (
-        <Slot key={wireKey(wire)} id={`in:${wireKey(wire)}`} name={wire.to.port} y={slotY(at)} direction="in" width={box.width} />
+        <Slot key={wireKey(wire)} id={`in:${wireKey(wire)}`} end={wire.to} y={slotY(at)} direction="in" width={box.width} />
       ))}
       {leaving.map((wire, at) => (
-        <Slot key={wireKey(wire)} id={`out:${wireKey(wire)}`} name={wire.from.port} y={slotY(at)} direction="out" width={box.width} />
+        <Slot key={wireKey(wire)} id={`out:${wireKey(wire)}`} end={wire.from} y={slotY(at)} direction="out" width={box.width} />
       ))}
     </div>
   )
 })
 
 /** Where a wire meets a folded group. */
-function Slot({ id, name, y, direction, width }: { id: string; name: string; y: number; direction: 'in' | 'out'; width: number }) {
+function Slot({ id, end, y, direction, width }: { id: string; end: PortRef; y: number; direction: 'in' | 'out'; width: number }) {
   const isInput = direction === 'in'
+  const name = labelOfPort(useBrickLayouts().get(end.node), end.port, isInput ? 'input' : 'output')
   return (
     <>
       <Handle

@@ -16,7 +16,7 @@ import { NextRow } from './next-row'
 
 const CHAIN_ID = /^(eip155|polkadot):\w+$/
 
-/** The rows between a brick’s header and its ports. An agree brick shows its committee first. */
+/** The rows below a brick’s ports. An agree brick shows its committee first. */
 export function BrickBody({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) {
   if (brickLayout.bodyRows === 0) return null
   const agree = brickLayout.kind === 'agree'
@@ -26,7 +26,7 @@ export function BrickBody({ brickLayout, id }: { brickLayout: BrickLayout; id: s
       {brickLayout.nextDue ? (
         <NextRow id={id} nextDue={brickLayout.nextDue} />
       ) : (
-        brickLayout.rows.slice(0, agree ? brickLayout.bodyRows - 3 : brickLayout.bodyRows).map(({ label, value, note }, at) =>
+        brickLayout.rows.map(({ label, value, note }, at) =>
           note !== undefined ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: two sources may have the same name while one is renamed
             <NotedRow key={at} id={id} label={label} value={value} note={note} />
@@ -46,7 +46,7 @@ export function BrickBody({ brickLayout, id }: { brickLayout: BrickLayout; id: s
 }
 
 /** A row that shows what the last dry run noted, such as a source’s value or failure, until the brick’s settings change. */
-function NotedRow({ id, label, value, note }: Required<BrickRow> & { id: string }) {
+function NotedRow({ id, label, value, note }: BrickRow & { id: string; note: string }) {
   const noted = useEditor(({ dry: { run, seenBy }, history }) => {
     const configIn = ({ nodes }: Graph) => nodes.find((node) => node.id === id)?.config
     return run.state === 'done' && same(configIn(run.graph), configIn(history.present)) ? noteIn(run.result, id, note, seenBy) : undefined
@@ -72,7 +72,7 @@ function Committee({ id, isUnverified }: { id: string } & Pick<BrickLayout, 'isU
   const { agree } = countQuorum(marks, q)
   const answered = isUnverified && (hasResult ? cardTexts.answered(agree, q) : cardTexts.mustAnswer(q))
   return (
-    <div className="flex h-[63px] flex-col justify-center">
+    <div className="flex h-[42px] flex-col justify-center">
       <WorkerSquares
         workers={marks}
         q={q}

@@ -2,7 +2,7 @@
 import { type NodeProps, useStore } from '@xyflow/react'
 import { Ban, CircleAlert, CirclePause, TriangleAlert } from 'lucide-react'
 import { memo } from 'react'
-import { type BrickLayout, SIZE } from '@/app/_graph/brick-layout'
+import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { withInnerIds } from '@/app/_graph/instances'
 import { BrickTile } from '@/app/_graph/marks/brick-icon'
 import { cx } from '@/app/_ui/cx'
@@ -17,6 +17,7 @@ import { BrickBody } from './brick-body'
 import { BrickFooter } from './brick-footer'
 import { CustomMark } from './custom-mark'
 import { Port } from './port'
+import { PortLabels } from './port-labels'
 
 /** A brick on the canvas. */
 export const BrickNodeView = memo(function BrickNodeView({ id, data: { brickLayout, node }, selected }: NodeProps<BrickNode>) {
@@ -51,8 +52,9 @@ export const BrickNodeView = memo(function BrickNodeView({ id, data: { brickLayo
       </header>
       {!isZoomedOut && (
         <>
+          {brickLayout.portsHeight > 0 && <div className="border-line border-t" style={{ height: brickLayout.portsHeight }} />}
           <BrickBody brickLayout={brickLayout} id={id} />
-          <PortNames brickLayout={brickLayout} />
+          <PortLabels brickLayout={brickLayout} />
           <BrickFooter brickLayout={brickLayout} id={id} />
         </>
       )}
@@ -97,42 +99,6 @@ function Problem({ severity }: { severity: Diagnostic['severity'] }) {
     <CircleAlert size={15} role="img" aria-label={editorTexts.hasProblem} className="shrink-0 text-bad" />
   ) : (
     <TriangleAlert size={15} role="img" aria-label={cardTexts.hasWarning} className="shrink-0 text-warn" />
-  )
-}
-
-/** The names of data ports, inputs left and outputs right, on the rows of their glyphs; branch names above the lower edge. */
-function PortNames({ brickLayout }: { brickLayout: BrickLayout }) {
-  const branches = brickLayout.ports.filter(({ side }) => side === 'bottom')
-  const data = brickLayout.ports.filter(({ side }) => side === 'left' || side === 'right')
-  return (
-    <>
-      {data.length > 0 && (
-        <span className="absolute right-0 left-0 border-line border-t" style={{ top: Math.min(...data.map(({ y }) => y)) - 16 }} />
-      )}
-      {data.map(({ id, title, side, y, optional, wired }) => (
-        <span
-          key={`${side}${id}`}
-          className={cx(
-            'absolute max-w-24 truncate text-2xs',
-            side === 'left' ? 'left-3' : 'right-3',
-            optional && !wired ? 'text-ink-3' : 'text-ink-2',
-          )}
-          style={{ top: y - 8 }}
-        >
-          {brickLayout.isCustom ? title : id}
-        </span>
-      ))}
-      {branches.length > 1 &&
-        branches.map(({ id, title, x, y }) => (
-          <span
-            key={id}
-            className="-translate-x-1/2 absolute max-w-24 truncate text-2xs text-ink-3"
-            style={{ left: x, top: y - 24 - (brickLayout.ran ? SIZE.footer : 0) }}
-          >
-            {brickLayout.isCustom ? title : id}
-          </span>
-        ))}
-    </>
   )
 }
 

@@ -37,7 +37,7 @@ export const Port = memo(function Port({
       role="button"
       tabIndex={focusable ? 0 : -1}
       aria-label={`${brick}, ${input ? 'input' : 'output'} ${port.title}, ${port.type}`}
-      data-idle-signal={isUnwiredOptional && port.type === 'signal' ? '' : undefined}
+      data-idle-port={port.isIdle}
       onKeyDown={pressPort}
       className={cx('brick-port', highlighted && 'brick-port-light', dimmed && 'opacity-30')}
       style={{ left: port.x, top: port.y }}

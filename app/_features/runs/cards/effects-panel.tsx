@@ -31,7 +31,8 @@ const TONES = {
   nothing_due: 'idle',
 } as const
 
-type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'signed' | 'bundle'> & Partial<Pick<Run, 'graph'>>
+type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'signed' | 'bundle' | 'brickNames'> &
+  Partial<Pick<Run, 'graph'>>
 
 /**
  * Lists the messages and uploads of a run, with the next attempt of those that are being retried. Absent for a run without effects. The
@@ -40,6 +41,7 @@ type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'sig
 export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) {
   if (run.effects.length === 0) return null
   const hasCustomBricks = Object(run.graph).meta?.definitions !== undefined
+  const brickNames = new Map(Object.entries(run.brickNames ?? {}))
   const hasOperators = isRunByOperators(run)
   // Effects use the owner’s secrets, which nodes never get, so the installation performs them for operators.
   const nameOf = (address: string) =>
@@ -65,7 +67,7 @@ export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) 
               {step === firstUnsigned && <span className="mb-1 text-ink-2">{UNSIGNED_NOTICE}</span>}
               <span className="flex justify-between gap-2">
                 <span className="min-w-0 break-words font-medium">
-                  {hasCustomBricks ? <StepPath graph={run.graph} step={step} /> : step}
+                  {brickNames.get(step) ?? (hasCustomBricks ? <StepPath graph={run.graph} step={step} /> : step)}
                 </span>
                 <ToneText tone={TONES[state]}>{texts.states[state]}</ToneText>
               </span>

@@ -14,10 +14,13 @@ interface Props {
   /** The run’s id, if the user may open it in the editor. */
   editableRun: string | undefined
   chains: NamedChains
+  /** The names of the bricks that have one, by their ids. */
+  brickNames?: Readonly<Record<string, string>> | undefined
 }
 
 /** Each source’s value or failure in one run. */
-export function RunSourcesCard({ sources, editableRun, chains }: Props) {
+export function RunSourcesCard({ sources, editableRun, chains, brickNames = {} }: Props) {
+  const names = new Map(Object.entries(brickNames))
   const hasSeveralBricks = new Set(sources.map(({ node }) => node)).size > 1
   const columns: Column<RunSource>[] = [
     {
@@ -26,7 +29,7 @@ export function RunSourcesCard({ sources, editableRun, chains }: Props) {
       cell: ({ name, node }) => (
         <span className="wrap-anywhere inline-block min-w-24">
           <span className="font-medium">{withChainNames(name, chains)}</span>{' '}
-          {hasSeveralBricks && <span className="text-2xs text-ink-3">{node}</span>}
+          {(hasSeveralBricks || names.has(node)) && <span className="text-2xs text-ink-3">{names.get(node) ?? node}</span>}
         </span>
       ),
     },

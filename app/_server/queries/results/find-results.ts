@@ -4,11 +4,21 @@ import { parseRunEvent, withBrickNames } from '@/engine/core'
 import { createLruCache, type StepAccount } from '@/engine/server'
 import { bundleFacts } from '../../bundles/bundles'
 import type { Database } from '../../database'
+import { findBrickNames } from '../../deployments/brick-names'
 import { type RunFacts, resultOfRun } from './run-result'
 import { findTokenSymbols } from './token-symbols'
 
 const rowsSchema = z.array(
-  z.object({ id: z.string(), status: z.string(), reason: z.string(), isEnded: z.boolean(), bundleId: z.string(), heldRows: z.int() }),
+  z.object({
+    id: z.string(),
+    status: z.string(),
+    reason: z.string(),
+    isEnded: z.boolean(),
+    bundleId: z.string(),
+    heldRows: z.int(),
+    deploymentId: z.string(),
+    version: z.int(),
+  }),
 )
 
 const EVENT_TYPES = ['signed', 'included', 'failed', 'skipped', 'reviewed', 'reorged'].map((name) => `settlement.${name}`)
@@ -18,6 +28,7 @@ async function findResults(db: Database, ids: readonly string[], signed?: RunFac
   const where = { runId: { in: [...ids] } }
   const [found, settlements, effects, events] = await Promise.all([
     db.$queryRaw`select r.id, r.status, r.reason, r.ended_ms is not null as "isEnded", v.bundle_cid as "bundleId",
+        r.deployment_id as "deploymentId", r.version,
         coalesce(jsonb_array_length(jsonb_path_query_array(a.agreement, 'lax $.otherRows.*.held[*]')), 0) as "heldRows"
       from run r join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
         left join agreement a on a.run_id = r.id
@@ -31,7 +42,7 @@ async function findResults(db: Database, ids: readonly string[], signed?: RunFac
     db,
     runs.map(({ bundleId }) => bundleId),
   )
-  const results = runs.map(async ({ id, bundleId, reason, ...run }) => {
+  const results = runs.map(async ({ id, bundleId, reason, deploymentId, version, ...run }) => {
     const own = <Row extends { runId: string }>(rows: readonly Row[]) => rows.filter(({ runId }) => runId === id)
     const { outputSteps: steps = [], settlements: points = [], accounts = [], brickNames } = bundles.get(bundleId) ?? {}
     const parsed = own(events).flatMap(({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [])
@@ -40,7 +51,8 @@ async function findResults(db: Database, ids: readonly string[], signed?: RunFac
     const paying = rows.settlements.length > 0 || signed ? accounts : []
     const { symbolOf, missing } = await findTokenSymbols(paying)
     const result = resultOfRun({ ...run, ...rows, steps, points, signed, symbolOf })
-    const titled = run.isEnded && brickNames ? withBrickNames(reason, brickNames) : reason
+    const hasReason = run.isEnded && reason !== ''
+    const titled = hasReason && brickNames ? withBrickNames(reason, brickNames, await findBrickNames(db, deploymentId, version)) : reason
     return [id, { found: { ...result, titledReason: titled === reason ? undefined : titled }, unnamed: { paying, missing } }] as const
   })
   return new Map(await Promise.all(results))

@@ -4,6 +4,7 @@ import type { Problem } from '../../../protocol/health/findings/finding'
 import { countLeft, sourcesToBlame } from '../../../protocol/health/sources/source-results'
 import { hideNodeHosts } from '../../../protocol/record/hide-node-hosts'
 import { createLruCachePerDeps } from '../../async/lru-cache'
+import { loadBrickNames } from '../../runs/load-brick-names'
 import type { HealthDeps } from './check'
 import { describeCounts, explainSource } from './explain-source'
 import { loadSources } from './load-sources'
@@ -27,13 +28,15 @@ async function explain(deps: HealthDeps, activity: DeploymentActivity, failing: 
   const { runs, reason, remedy, lastRunId: runId } = failing
   const { content, resultsOf } = await loadSources(deps, activity.bundleId)
   const stepOf = (id?: string) => content.plan.steps.find((step) => step.id === id)
-  const cause = withBrickTitles(reason, content.plan.steps, deps.catalogue)
+  const version = (await deps.store.run(runId))?.version ?? activity.version
+  const names = await loadBrickNames(deps, activity.id, version)
+  const cause = withBrickTitles(reason, content.plan.steps, deps.catalogue, names)
     .replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())
     .replace(/[^.!?]$/, '$&.')
   const headline = headlineOf(cause)
   const detail = `${runs === 1 ? 'A run' : `${runs} runs in a row`} did not succeed.${cause === headline ? '' : ` ${cause}`}`
   const general = { ...(cause && { headline, detail }), ...(remedy && { remedy }) }
-  if (((await deps.store.run(runId))?.version ?? activity.version) < activity.version)
+  if (version < activity.version)
     return { ...general, remedy: `Version ${activity.version} was deployed since. Its first run will show whether this is solved.` }
 
   // A run can lack one value and yet fail for another reason, such as a revert.

@@ -111,7 +111,7 @@ function checkRequestWire({ node, config, from }: ResolvedNode, trigger: Resolve
       code: 'request_unwired',
       node: node.id,
       port: 'request',
-      message: `“Request” must be connected directly to the output “request” of ${trigger.brick.title}.`,
+      message: `“Request” must be connected directly to the output “Request” of ${trigger.brick.title}.`,
       fix: { kind: 'add-wire', title: `Connect it to ${trigger.brick.title}`, ...wire },
     },
   ]

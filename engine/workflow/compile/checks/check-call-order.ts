@@ -59,7 +59,7 @@ export function checkCallOrder(
         severity: 'warning',
         code: 'effect_beside_call',
         node: effect.node.id,
-        message: `${effect.brick.title} does not wait for ${call.node.id}, so it also sends when that call reverts. To announce only a call that was made, connect that brick’s “delivered” output to “run”.`,
+        message: `${effect.brick.title} does not wait for ${call.node.id}, so it also sends when that call reverts. To announce only a call that was made, connect that brick’s “Delivered” output to “Run”.`,
         fix: { kind: 'add-wire', title: `Wait until ${call.node.id} is delivered`, from, to: { node: effect.node.id, port: 'run' } },
       },
     ]

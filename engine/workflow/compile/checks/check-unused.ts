@@ -1,6 +1,7 @@
 import { autoWirePorts } from '../../../../bricks/kit'
 import type { Diagnostic, Fix } from '../../graph/diagnostic'
 import type { PortRef } from '../../graph/graph'
+import { portLabel } from '../../graph/port-label'
 import type { ResolvedNode } from '../resolve'
 
 /**
@@ -28,7 +29,7 @@ export function checkUnused(nodes: readonly ResolvedNode[]): Diagnostic[] {
               severity: 'warning',
               code: 'unused_result',
               node: node.id,
-              message: `The output of ${brick.title} is not used. Connect “${valuePort}” to another brick, or remove this one.`,
+              message: `The output of ${brick.title} is not used. Connect “${portLabel(valuePort)}” to another brick, or remove this one.`,
               fix: { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id },
             },
           ]
@@ -38,7 +39,7 @@ export function checkUnused(nodes: readonly ResolvedNode[]): Diagnostic[] {
         severity: 'warning',
         code: 'unused_decision',
         node: node.id,
-        message: `${brick.title} has no effect, because “${gate}” is not connected. Connect it to the “run” input of the brick that it should control.`,
+        message: `${brick.title} has no effect, because “${portLabel(gate)}” is not connected. Connect it to the “Run” input of the brick that it should control.`,
         ...waitFix(
           { node: node.id, port: gate },
           used.map(({ by }) => by),
@@ -58,5 +59,7 @@ const isSinkKind = (kind: string): boolean => kind === 'settle' || kind === 'eff
 function waitFix(from: PortRef, users: readonly ResolvedNode[]): { fix?: Fix } {
   const [only, ...more] = new Set(users)
   if (!only || more.length > 0 || only.from.run || only.brick.kind === 'agree') return {}
-  return { fix: { kind: 'add-wire', title: `Run ${only.brick.title} on “${from.port}”`, from, to: { node: only.node.id, port: 'run' } } }
+  return {
+    fix: { kind: 'add-wire', title: `Run ${only.brick.title} on “${portLabel(from.port)}”`, from, to: { node: only.node.id, port: 'run' } },
+  }
 }
