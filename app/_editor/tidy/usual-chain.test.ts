@@ -49,7 +49,7 @@ it('fits fetch, agree, condition and write beside the palette and the inspector,
   const { portAt, bounds } = await tidy([...START, 'json-select.value median.value', ...END])
   expect(bounds?.width).toBeLessThanOrEqual(1070)
   expect(bounds?.height).toBeLessThanOrEqual(760)
-  expect(portAt('http-fetch', 'body').y).toBe(portAt('condition', 'left').y)
+  expect(portAt('json-select', 'json').y).toBe(portAt('condition', 'left').y)
   expect(portAt('condition', 'true').x).toBe(portAt('rate-limit', 'run').x)
   expect(portAt('rate-limit', 'pass').x).toBe(portAt('contract-write', 'run').x)
 })
@@ -57,5 +57,5 @@ it('fits fetch, agree, condition and write beside the palette and the inspector,
 it('wraps a longer chain after its agreement, so that no ribbon runs back across the canvas', async () => {
   const checks = ['json-select.value round.value', 'round.value bound.value', 'bound.value median.value']
   const { portAt } = await tidy([...START, ...checks, ...END])
-  expect(portAt('median', 'value').y).toBe(portAt('http-fetch', 'body').y)
+  expect(portAt('median', 'value').y).toBe(portAt('json-select', 'json').y)
 })
