@@ -8,7 +8,7 @@ import { Popover } from '@/app/_ui/overlays/popover'
 import { widgetTexts } from '../../../texts/widgets'
 import { WidgetFrame } from '../frame'
 import { nameOf, shownValue, textOf, type WidgetProps } from '../widget'
-import { AbiPicker } from './abi-picker'
+import { SettingPicker, TargetPicker } from './contract-pickers'
 import { type AbiValue, readSignature } from './read-abi'
 
 const texts = widgetTexts.abi
@@ -20,6 +20,12 @@ export function AbiWidget(props: WidgetProps) {
   const [open, setOpen] = useState(false)
   const signature = textOf(shownValue(props))
   const entry = readSignature(signature, use === 'event' ? 'event' : 'function')
+  // A function in a list of calls has its own contract, and cannot change other settings.
+  const writesToTarget = use === 'write' && props.onChangeSettings !== undefined
+  function pick(next: string) {
+    onChange(next)
+    setOpen(false)
+  }
   return (
     <WidgetFrame
       props={props}
@@ -36,15 +42,11 @@ export function AbiWidget(props: WidgetProps) {
             </Button>
           }
         >
-          <AbiPicker
-            use={use}
-            maxLength={field.schema.maxLength}
-            contract={typeof node.config.contract === 'string' ? node.config.contract : undefined}
-            onPick={(next) => {
-              onChange(next)
-              setOpen(false)
-            }}
-          />
+          {writesToTarget ? (
+            <TargetPicker use={use} maxLength={field.schema.maxLength} node={node.id} onPick={pick} />
+          ) : (
+            <SettingPicker use={use} maxLength={field.schema.maxLength} contract={node.config.contract} onPick={pick} />
+          )}
         </Popover>
       }
     >
