@@ -10,6 +10,7 @@ import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './generate/
 import { renderIcons } from './generate/icons.mjs'
 import { loadBundle } from './generate/load-bundle.mjs'
 import { fillGenerated } from './generate/markdown.mjs'
+import { renderNextBricks } from './generate/next-bricks.mjs'
 import { provideGeneratedSources } from './generate/untracked.mjs'
 import { providePrismaClient } from './prisma/client.mjs'
 
@@ -46,6 +47,7 @@ if (!process.exitCode) {
   const { bricks, codeGroups, commands, EVM_CHAINS, renderReference } = definitions
   update('bricks/kit/chains/chain-names.gen.ts', renderChainNames(EVM_CHAINS))
   update('app/_graph/marks/icons.gen.ts', renderIcons(bricks))
+  update('app/_editor/palette/next-bricks.gen.ts', renderNextBricks(root, bricks))
   update('bricks/README.md', renderBrickIndex(bricks))
   update('docs/errors.md', renderErrorIndex(codeGroups))
   update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))

@@ -27,7 +27,7 @@ export const shared = {
   kind: 'transform',
   title: 'Constant',
   summary: 'Outputs a fixed value that is the same in every run.',
-  keywords: ['fixed', 'number', 'text', 'variable', 'literal', 'parameter'],
+  keywords: ['set', 'fixed', 'number', 'text', 'variable', 'literal', 'parameter', 'edit fields'],
   icon: 'equal',
   needs: [],
   inputs: {},

@@ -40,7 +40,7 @@ export const dedupeAt = (version: 1 | 2) =>
     kind: 'state',
     title: 'Dedupe',
     summary: 'Continues only if a value has not been seen before.',
-    keywords: ['duplicate', 'unique', 'once', 'new', 'changed', 'deduplicate', 'idempotent', 'distinct'],
+    keywords: ['duplicate', 'unique', 'once', 'new', 'changed', 'deduplicate', 'idempotent', 'distinct', 'rbe'],
     icon: 'filter',
     needs: [],
     config,

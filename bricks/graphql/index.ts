@@ -43,7 +43,7 @@ const firstVersion = defineBrick({
   kind: 'observe',
   title: 'GraphQL',
   summary: 'Each worker sends a GraphQL query and outputs the response’s data.',
-  keywords: ['api', 'subgraph', 'the graph', 'query', 'pagination', 'indexer'],
+  keywords: ['subgraph', 'api', 'the graph', 'query', 'pagination', 'indexer'],
   icon: 'waypoints',
   needs: ['http'],
   config: graphqlConfig,

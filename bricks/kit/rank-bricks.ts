@@ -48,11 +48,12 @@ export function rankBrick({ title, id, kind, summary, keywords = [] }: Searchabl
   const countPrefixMatches = (text: string) => words.filter((word) => text.includes(` ${word}`)).length
   const containsAllWords = (text: string) => words.every((word) => text.includes(word))
   const joinedTitle = wordsOf(title).join('')
-  if (joinedTitle === phrase) return 0
-  if (joinedTitle.startsWith(phrase)) return 1
-  if (countPrefixMatches(name) === words.length) return 2
   // A brick lists its most typical keywords first, so the position breaks ties.
   const position = keywords.findIndex((keyword) => [phrase, words.join('')].includes(wordsOf(keyword).join('')))
+  if (joinedTitle === phrase) return 0
+  // Of the titles that start alike, the one whose brick also has the search as a keyword comes first.
+  if (joinedTitle.startsWith(phrase)) return position >= 0 ? 0.5 : 1
+  if (countPrefixMatches(name) === words.length) return 2
   if (position >= 0) return 3 + position / (position + 1)
   if (containsAllWords(name)) return 4
   if (countPrefixMatches(titleAndKeywords) === words.length) return 5

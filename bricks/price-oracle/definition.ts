@@ -37,6 +37,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       'ticker',
       'price feed',
       'cross rate',
+      'price',
     ],
     icon: 'chart-candlestick',
     needs: ['http'],

@@ -32,7 +32,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
     kind: 'trigger',
     title: 'Webhook',
     summary: 'Starts a run when a signed HTTP request arrives, and outputs its payload.',
-    keywords: ['http', 'post', 'call', 'callback', 'endpoint', 'hmac', 'github', 'stripe', 'alchemy', 'shopify', 'tradingview'],
+    keywords: ['http', 'post', 'call', 'callback', 'endpoint', 'hmac', 'github', 'stripe', 'alchemy', 'shopify', 'tradingview', 'http in'],
     icon: 'webhook',
     needs: [],
     config: schema,

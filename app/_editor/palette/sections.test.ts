@@ -36,6 +36,9 @@ describe('the list of bricks', () => {
   it.each([
     ['telegram', 'notify'],
     ['event', 'chain-event'],
+    ['http in', 'webhook'],
+    ['threshold', 'condition'],
+    ['schedule', 'interval'],
     ['balance', 'chain-threshold'],
     ['block', 'new-block'],
     ['webhook', 'notify'],
@@ -58,6 +61,23 @@ describe('the list of bricks', () => {
     ['eth_call', 'evm-read'],
     ['checkUpkeep', 'evm-read'],
     ['send telegram messages', 'notify'],
+    ['on-chain write', 'contract-write'],
+    ['call contract', 'contract-write'],
+    ['transaction', 'contract-write'],
+    ['IF', 'condition'],
+    ['above', 'condition'],
+    ['api', 'http-fetch'],
+    ['url', 'http-fetch'],
+    ['price', 'price-oracle'],
+    ['alert', 'notify'],
+    ['every hour', 'interval'],
+    ['every 5 minutes', 'interval'],
+    ['HTTP Request', 'http-fetch'],
+    ['Switch', 'switch'],
+    ['Set', 'constant'],
+    ['Schedule Trigger', 'interval'],
+    ['inject', 'interval'],
+    ['function', 'script'],
   ])('ranks first for %s the brick %s', (search, id) => {
     expect(bestMatch(sectionsOf(bricks, search), search)?.id).toBe(id)
   })

@@ -6,8 +6,8 @@ import { groupSimilarBricks, SIMILAR_BRICKS } from './similar-bricks'
 const all = sectionsOf(bricks)
 const idsOf = (sections: readonly Section[]) => sections.flatMap((section) => section.bricks.map(({ id }) => id))
 
-it('opens on 15 common bricks, with some in every section', () => {
-  expect(idsOf(commonSections(all))).toHaveLength(15)
+it('opens on 16 common bricks, with some in every section', () => {
+  expect(idsOf(commonSections(all))).toHaveLength(16)
   for (const section of commonSections(all)) expect(section.bricks, section.id).not.toEqual([])
 })
 

@@ -20,7 +20,8 @@ export const paletteTexts = {
   picker: {
     title: 'Add a brick here',
     placeholder: 'Search bricks',
-    nothing: 'No matching brick accepts this value.',
+    nothing: 'No bricks match.',
+    misfit: 'Does not fit here. Added without a wire.',
     connected: (brick: string) => `Added ${brick}, connected.`,
   },
 } as const

@@ -51,7 +51,6 @@ export const partsTexts = {
   },
   splice: {
     title: 'Insert a brick into this wire',
-    nothing: 'No matching brick fits both ends of this wire.',
     done: (brick: string) => `Inserted ${brick} into the wire.`,
     added: (brick: string) => `Added ${brick}.`,
   },
