@@ -1,6 +1,7 @@
 import type { Metadata, Viewport } from 'next'
 import type { ReactNode } from 'react'
 import { UserCorner } from './_features/team/user-corner'
+import { ShortAddressGate } from './_features/wallet/short-address/short-address'
 import { withBasePath } from './_ui/base-path'
 import { fontVariables } from './_ui/fonts'
 import { Providers } from './_ui/layout/providers'
@@ -24,7 +25,9 @@ export default function RootLayout({ children }: { children: ReactNode }) {
     <html lang="en" className={fontVariables} suppressHydrationWarning>
       <body>
         <SkipLink />
-        <Providers account={<UserCorner />}>{children}</Providers>
+        <Providers account={<UserCorner />}>
+          <ShortAddressGate>{children}</ShortAddressGate>
+        </Providers>
       </body>
     </html>
   )

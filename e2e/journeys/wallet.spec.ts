@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { approvePending, changeWallet, installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
+import { approvePending, changeWallet, installTestWallet, shownByWallet, siteShownByWallet } from '../wallet/install-test-wallet'
 import { SAVED, templateText } from './editor.fixture'
 import { test } from './test.fixture'
 
@@ -229,4 +229,37 @@ test('a new version is signed only once its abandoned feed is accepted, and the 
   await page.getByRole('menuitem', { name: /^Mover/ }).click()
   await pause.click()
   await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible()
+})
+
+test('the wallet names the site, and not the share link or the form’s answers that led to it', async ({ page, context, baseURL }) => {
+  await installTestWallet(context, { uris: ['//Invited'] })
+  const dialog = page.getByRole('dialog')
+  async function signAndReadSite() {
+    await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+    const connect = dialog.getByRole('button', { name: 'Connect wallet' })
+    await expect(connect.or(dialog.getByRole('button', { name: /^Signing account/ }))).toBeVisible()
+    if (await connect.isVisible()) await connect.click()
+    await dialog.getByRole('button', { name: 'Sign and deploy' }).click()
+    await expect.poll(() => shownByWallet(page)).toHaveLength(1)
+    return siteShownByWallet(page)
+  }
+
+  await test.step('a copy of a share link', async () => {
+    await page.goto('/w/new?template=eth-usd-demo')
+    await page.getByRole('button', { name: 'Share', exact: true }).click()
+    const field = dialog.getByRole('textbox').first()
+    await expect(field).toHaveValue(/\/s#/)
+    const link = await field.inputValue()
+    await page.goto(link, { waitUntil: 'commit' })
+    await expect(page.getByRole('button', { name: 'Open a copy' })).toBeVisible()
+    await expect(page).toHaveURL(link)
+    await page.getByRole('button', { name: 'Open a copy' }).click()
+    expect(await signAndReadSite()).toBe(`${baseURL}/open`)
+  })
+
+  await test.step('a template’s form with answers, which keeps them', async () => {
+    await page.goto('/templates/eth-usd-demo?_name=Private+plan', { waitUntil: 'commit' })
+    await expect(page.getByRole('textbox', { name: /name/i }).last()).toHaveValue('Private plan')
+    expect(await signAndReadSite()).toBe(`${baseURL}/open`)
+  })
 })

@@ -55,5 +55,8 @@ export const changeWallet = (page: Page, change: Partial<TestWallet>): Promise<v
 /** What a page’s wallet showed for each request to sign, in order. */
 export const shownByWallet = (page: Page): Promise<string[]> => page.evaluate(() => window.testWalletShown)
 
+/** The requesting site that a page’s wallet shows. */
+export const siteShownByWallet = (page: Page): Promise<string> => page.evaluate(() => window.testWalletSite)
+
 /** Approves the oldest pending request of a wallet with the policy `close-popup`. */
 export const approvePending = (page: Page): Promise<void> => page.evaluate(() => window.approvePendingRequest())

@@ -31,6 +31,8 @@ declare global {
     changeTestWallet: (change: Partial<TestWallet>) => void
     /** What the wallet’s window showed for each request to sign, in order. */
     testWalletShown: string[]
+    /** The site that the wallet’s window names. As in the extension, it is the URL with which the document was loaded. */
+    testWalletSite: string
     /** Approves the oldest request whose popup was closed. */
     approvePendingRequest: () => void
   }
@@ -44,6 +46,7 @@ const LAST_REQUEST = 'test-wallet.last-request'
 
 const wallet = window.testWallet
 window.testWalletShown = []
+window.testWalletSite = location.href
 let lastId = 0
 
 const subscribers = new Set<() => void>()

@@ -9,7 +9,7 @@ const visit = (caller: Caller, path: string) => outcomeOf(requireSignIn(path, re
 test.each([
   ...[`/api/v1/deployments/${ID}/hook`, '/api/v1/nodes/poll', '/api/v1/nodes/answer', '/api/v1/session', '/api/v1/session/by-wallet'],
   ...['/api/v1/nodes/invitation', '/api/v1/nodes/join'],
-  ...['/login', '/join', '/link', '/healthz', '/readyz', '/icon.svg', '/favicon.ico', '/_next/static/a.js'],
+  ...['/login', '/join', '/link', '/open', '/healthz', '/readyz', '/icon.svg', '/favicon.ico', '/_next/static/a.js'],
   '/s',
   ...['/status/a', '/api/v1/status/a', '/api/v1/status/a/badge', '/api/v1/status/a/evidence/b'],
 ])('%s needs no sign-in', async (path) => {

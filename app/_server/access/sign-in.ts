@@ -12,6 +12,8 @@ const PUBLIC_PATHS = [
   /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
   // A share link’s preview is a static page that reads the workflow from the URL’s fragment. `/s/CID` reads the database, and stays closed.
   /^\/s$/,
+  // This page has no content, and only leads back to the address that the tab came from.
+  /^\/open$/,
   /^\/_next\/(?!data\/)/,
   /^\/(?:approve\/[^/]+|api\/v1\/proposals\/[^/]+(?:\/approvals|\/statements)?)$/,
   /^\/api\/v1\/proposals\/keys\/[^/]+$/,
