@@ -14,6 +14,7 @@ import { BrickLayoutsProvider } from './canvas/nodes/brick-layouts-context'
 import { commandDisabledReason, commands } from './commands'
 import { keysOf } from './commands/keys'
 import { ShellProvider, useCommandContext, useRun } from './commands/use-run'
+import { useReopenedDraft } from './draft/use-reopened-draft'
 import { useGuideMemory } from './empty/use-guide'
 import { describeBrickInGraph } from './find/describe-brick'
 import { Inspector } from './inspector/inspector'
@@ -24,6 +25,7 @@ import { useAddBrick } from './palette/use-add-brick'
 import { BottomPanel } from './panel/bottom-panel'
 import { SaverProvider, useSaveView } from './save/save-context'
 import type { Saver } from './save/saver'
+import { useLeaveGuard } from './save/use-leave-guard'
 import { useRemoteSync } from './save/use-remote-sync'
 import { EditorProvider, useEditor, useEditorStore } from './state/context'
 import type { EditorStore } from './state/store'
@@ -153,20 +155,8 @@ function EditorListeners({ saver }: { saver: Saver | undefined }) {
     [run, context, store, add, bricks, graphBricks],
   )
   useCommands(paletteCommands)
-  useEffect(() => {
-    function warnIfUnsaved(event: BeforeUnloadEvent) {
-      if (saver?.unsaved) event.preventDefault()
-    }
-    const flushDraft = () => saver?.flushDraftNow()
-    addEventListener('beforeunload', warnIfUnsaved)
-    addEventListener('pagehide', flushDraft)
-    document.addEventListener('visibilitychange', flushDraft)
-    return () => {
-      removeEventListener('beforeunload', warnIfUnsaved)
-      removeEventListener('pagehide', flushDraft)
-      document.removeEventListener('visibilitychange', flushDraft)
-    }
-  }, [saver])
+  useLeaveGuard()
+  useReopenedDraft((source) => store.getState().set({ overlay: { kind: 'draft', source } }))
   useRemoteSync(saver)
   useProblemAnnouncements()
   const title = history.present.name

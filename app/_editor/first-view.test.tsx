@@ -20,9 +20,16 @@ const render = (children: ReactNode) =>
   )
 const controlsOf = (html: string) => [...html.matchAll(/<(button|a) .*?<\/\1>/g)].map(([tag]) => tag.replace(/<[^>]*>/g, ''))
 
-it('offers the sentence as the one main way to begin, and keeps the others quiet', () => {
+it('offers a sentence, the guide, the templates and a first brick, with one primary button', () => {
   const html = render(<EmptyCanvas />)
-  expect(controlsOf(html)).toEqual(['Draft', 'Build step by step', 'Start from a template', 'Import…', 'Take the tour'])
+  expect(controlsOf(html)).toEqual([
+    'Draft',
+    'Build step by step',
+    'Start from a template',
+    ...[/^HTTP fetch/, /^Price oracle/, /^EVM read/, /^Another brick/].map((title) => expect.stringMatching(title)),
+    'Import…',
+    'Take the tour',
+  ])
   expect(html.match(/bg-accent-solid /g)).toHaveLength(1)
 })
 

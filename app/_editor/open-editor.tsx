@@ -24,6 +24,7 @@ import type { RemoteEdit } from './save/save-state'
 import { Saver } from './save/saver'
 import { openTabChannel } from './save/tab-channel'
 import { lockTabName } from './save/tab-name'
+import { wasEditedBeforeReload } from './save/use-leave-guard'
 import { makeStore } from './state/make-store'
 import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
@@ -145,13 +146,13 @@ export function OpenEditor({
         const store = await open(workflow.graph, workflow)
         if (store && sheet) (await importOnDemand(() => import('./deploy/open-from-link'))).openLinkedSheet(store, sheet)
       } else if (template !== undefined) {
-        // The template is saved as a workflow on the first edit.
+        // The template is saved as a workflow on the first edit. If a reload has interrupted that, the edit’s draft is restored.
         const found = await callApi(routes.getTemplate, { params: { slug: template } }, { signal: controller.signal })
         const graph =
           filled === undefined
             ? found.graph
             : (await importOnDemand(() => import('./template-form/open-filled'))).graphFromFormQuery(found, filled)
-        await open(graph, undefined, true)
+        await open(graph, undefined, !wasEditedBeforeReload())
       } else if (run !== undefined) {
         const { openRun, showRun } = await import('./dry-run/open-run')
         const opened = await openRun(run, inDraft, controller.signal)

@@ -259,7 +259,7 @@ test('the wallet names the site, and not the share link or the form’s answers 
 
   await test.step('a template’s form with answers, which keeps them', async () => {
     await page.goto('/templates/eth-usd-demo?_name=Private+plan', { waitUntil: 'commit' })
-    await expect(page.getByRole('textbox', { name: /name/i }).last()).toHaveValue('Private plan')
+    await expect(page.getByRole('textbox', { name: 'Workflow name' })).toHaveValue('Private plan')
     expect(await signAndReadSite()).toBe(`${baseURL}/open`)
   })
 })

@@ -1,5 +1,6 @@
 'use client'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
+import { AnswerScope, useKeptState } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { lazyComponent } from '@/app/_ui/lazy-component'
@@ -29,7 +30,7 @@ export function DraftSources({
   /** Called when the user closes the dialog without confirming. */
   onSkip: () => void
 }) {
-  const [openAt, setOpenAt] = useState<number>()
+  const [openAt, setOpenAt] = useKeptState<number | undefined>('draft-source', undefined)
   const open = sources[openAt ?? -1]
   const firstUnconfirmed = sources.findIndex(({ url }) => !confirmations[url])
   const firstButton = useRef<HTMLButtonElement>(null)
@@ -71,21 +72,22 @@ export function DraftSources({
         })}
       </ul>
       {open && openAt !== undefined && (
-        <DraftSourceDialog
-          key={openAt}
-          source={open}
-          earlier={confirmations[open.url]?.source}
-          others={sources.flatMap(({ url }) => (url === open.url ? [] : (confirmations[url] ?? [])))}
-          title={sources.length > 1 ? texts.dialog(openAt + 1, sources.length) : undefined}
-          onConfirm={(source, sample) => {
-            onConfirm(open, { source, sample })
-            setOpenAt(sources.findIndex(({ url }, at) => at > openAt && !confirmations[url]))
-          }}
-          onClose={() => {
-            setOpenAt(undefined)
-            onSkip()
-          }}
-        />
+        <AnswerScope key={openAt} name={`draft-source-${openAt}`}>
+          <DraftSourceDialog
+            source={open}
+            earlier={confirmations[open.url]?.source}
+            others={sources.flatMap(({ url }) => (url === open.url ? [] : (confirmations[url] ?? [])))}
+            title={sources.length > 1 ? texts.dialog(openAt + 1, sources.length) : undefined}
+            onConfirm={(source, sample) => {
+              onConfirm(open, { source, sample })
+              setOpenAt(sources.findIndex(({ url }, at) => at > openAt && !confirmations[url]))
+            }}
+            onClose={() => {
+              setOpenAt(undefined)
+              onSkip()
+            }}
+          />
+        </AnswerScope>
       )}
     </section>
   )

@@ -2,6 +2,7 @@
 import { useRouter } from 'next/navigation'
 import { useEffect, useRef, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { useKeptState } from '@/app/_client/reload/use-kept-state'
 import { withBasePath } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/controls/button'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -42,7 +43,7 @@ export function DraftWindow({
 }) {
   const { source, draft, laidOut, problem, answers, confirmations, busy, answer, confirm, undo, retry, rewrite } = useDraft(first)
   const { create, openTemplate, openGuide, creating, createProblem } = useNewWorkflow()
-  const [payList, setPayList] = useState<{ url: string | undefined }>()
+  const [payList, setPayList] = useKeptState<{ url: string | undefined } | undefined>('draft-pay-list', undefined)
   const [skippedText, setSkippedText] = useState<string>()
   const { questions, chips } = draft ? questionsToShow(draft, skippedText === source.text) : { questions: [], chips: [] }
   const sources = (!draft?.paysList && draft?.sources) || []

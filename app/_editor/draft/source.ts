@@ -1,4 +1,4 @@
-/** The source of a draft: a sentence, or the text of a job. It may contain keys, so it is kept only in the page’s memory. */
+/** The source of a draft: a sentence, or the text of a job. A job may contain keys, so it is kept only in the page’s memory. */
 export interface DraftSource {
   text: string
   fileName?: string

@@ -1,12 +1,14 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { restoreKept, useKeep } from '@/app/_client/reload/use-kept-state'
 import type { DraftResponse } from '@/app/_schemas'
-import { type Answers, type DraftedSource, sampleKeysOf } from '@/engine/core'
+import { type Answers, type DraftedSource, looksLikeJob, sampleKeysOf } from '@/engine/core'
 import type { ConfirmedSource } from '@/engine/workflow/source'
 import { withSample } from '../source/samples'
 import { type LaidOutDraft, layOutDraft } from './lay-out-draft'
 import type { DraftSource } from './source'
+import { DRAFT_KEY } from './use-reopened-draft'
 
 /** The sources that the user has confirmed, by their URLs in the sentence. `sample` is the response that they saw. */
 export type Confirmations = Readonly<Record<string, { source: ConfirmedSource; sample: string }>>
@@ -28,7 +30,9 @@ interface DraftResult {
 
 /** Drafts a workflow from a text and the answers so far. The previous draft stays visible while the next one is computed. */
 export function useDraft(initialSource: DraftSource) {
-  const [request, setRequest] = useState<DraftRequest>({ source: initialSource, answers: {}, confirmations: {} })
+  const [request, setRequest] = useState<DraftRequest>(
+    () => restoreKept<DraftRequest>(DRAFT_KEY) ?? { source: initialSource, answers: {}, confirmations: {} },
+  )
   const [result, setResult] = useState<DraftResult>({})
   useEffect(() => {
     const controller = new AbortController()
@@ -40,6 +44,16 @@ export function useDraft(initialSource: DraftSource) {
     return () => controller.abort()
   }, [request])
   const { source, answers, confirmations, before } = request
+  // A job may contain keys, so it is never stored, and the browser asks before it discards the job’s answers.
+  const isJob = source.fileName !== undefined || looksLikeJob(source.text)
+  useKeep(DRAFT_KEY, isJob ? undefined : { source, answers, confirmations })
+  const hasUnkeptAnswers = isJob && before !== undefined
+  useEffect(() => {
+    if (!hasUnkeptAnswers) return
+    const ask = (event: BeforeUnloadEvent) => event.preventDefault()
+    addEventListener('beforeunload', ask)
+    return () => removeEventListener('beforeunload', ask)
+  }, [hasUnkeptAnswers])
   return {
     draft: result.draft,
     laidOut: result.laidOut,

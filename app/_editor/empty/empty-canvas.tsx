@@ -1,6 +1,7 @@
 'use client'
 import { LayoutTemplate, ListOrdered } from 'lucide-react'
-import { type DragEvent, useEffect, useState } from 'react'
+import { type DragEvent, useEffect } from 'react'
+import { AnswerScope, useKeptState } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import { buttonClass } from '@/app/_ui/controls/button-class'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
@@ -16,12 +17,13 @@ import { useAddBrick } from '../palette/use-add-brick'
 import { looksLikeLink } from '../share/looks-like-link'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+import { FirstBricks } from './first-bricks'
 import { takePayListRequest } from './pay-list/handover'
 import { PayListGuide } from './pay-list/lazy'
 
 const TriggerMenu = lazyComponent(() => import('./trigger-menu').then(({ TriggerMenu }) => TriggerMenu))
 
-/** The empty state of the canvas. The main way to begin is a sentence; the guide and the templates are the quiet ones. */
+/** The empty state of the canvas. A workflow begins with a sentence, the guide, a template or any brick. */
 export function EmptyCanvas() {
   const texts = editorTexts.empty
   const run = useRun()
@@ -30,12 +32,12 @@ export function EmptyCanvas() {
   const set = useEditor((state) => state.set)
   const add = useAddBrick()
   const store = useEditorStore()
-  const [isGuided, setGuided] = useState(false)
-  const [listUrl, setListUrl] = useState<string>()
+  const [isGuided, setGuided] = useKeptState('trigger-menu', false)
+  const [listUrl, setListUrl] = useKeptState<string | undefined>('requested-pay-list', undefined)
   useEffect(() => {
     const url = takePayListRequest()
     if (url !== undefined) setListUrl(url)
-  }, [])
+  }, [setListUrl])
   function drop(event: DragEvent) {
     if (dropCustomBrick(store, event)) return
     const brick = bricks.find(({ id }) => id === event.dataTransfer.getData(BRICK_MIME))
@@ -50,15 +52,17 @@ export function EmptyCanvas() {
       onDragOver={(event) => event.dataTransfer.types.includes(BRICK_MIME) && event.preventDefault()}
       onDrop={drop}
     >
-      <div className="mx-auto flex min-h-full w-full max-w-180 flex-col gap-4 px-4 pt-[24dvh] pb-4 max-md:pt-[12dvh]">
+      <div className="mx-auto flex min-h-full w-full max-w-180 flex-col gap-4 px-4 pt-[20dvh] pb-4 max-md:pt-[12dvh]">
         <h2 className="text-center font-strong text-xl tracking-tight">{texts.title}</h2>
         <div data-tour="draw" className="flex flex-col gap-3">
-          <SentenceField
-            isPrimary
-            onDraft={(source) =>
-              looksLikeLink(source.text) ? pasteText(context(), source.text) : set({ overlay: { kind: 'draft', source } })
-            }
-          />
+          <AnswerScope name="empty-canvas">
+            <SentenceField
+              isPrimary
+              onDraft={(source) =>
+                looksLikeLink(source.text) ? pasteText(context(), source.text) : set({ overlay: { kind: 'draft', source } })
+              }
+            />
+          </AnswerScope>
           <div className="flex flex-wrap justify-center gap-x-1">
             <Button
               variant="ghost"
@@ -75,7 +79,7 @@ export function EmptyCanvas() {
             </HoverPrefetchLink>
           </div>
         </div>
-        {isGuided && <TriggerMenu />}
+        {isGuided ? <TriggerMenu /> : <FirstBricks />}
         {listUrl !== undefined && <PayListGuide url={listUrl} onClose={() => setListUrl(undefined)} />}
         <div className="mt-auto flex flex-wrap items-center justify-center gap-x-1 text-ink-3 text-xs">
           <span className="px-2 pointer-coarse:hidden">{texts.pasteOrDrop}</span>

@@ -1,6 +1,7 @@
 'use client'
 import { Check, Play, X } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
+import { AnswerScope, useKeptState } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Kbd } from '@/app/_ui/controls/kbd'
@@ -48,7 +49,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
       const next = guideStep(edit.graph, state.catalogue, skipped)
       return { edit, announcement: texts.added(choice.title, next === undefined ? texts.ready : texts.asks[next]) }
     })
-  const [asked, ask] = useState<GuideChoice['source']>()
+  const [asked, ask] = useKeptState<GuideChoice['source']>('guide-source', undefined)
   function choose(choice: GuideChoice) {
     const details = writeDetails.read(choice)
     if (!details) return
@@ -136,7 +137,11 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
         )}
         {hint && <p className="text-ink-2 text-xs">{hint}</p>}
       </section>
-      {asked && <SourceStep {...asked} onClose={() => ask(undefined)} />}
+      {asked && (
+        <AnswerScope name="guide-source">
+          <SourceStep {...asked} onClose={() => ask(undefined)} />
+        </AnswerScope>
+      )}
     </>
   )
 }

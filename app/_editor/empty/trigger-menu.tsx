@@ -1,6 +1,7 @@
 'use client'
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { useKeptState } from '@/app/_client/reload/use-kept-state'
 import { newestBrick } from '@/engine/core'
 import { addNode } from '../edit/nodes'
 import { useEditor, useEditorStore } from '../state/context'
@@ -28,7 +29,7 @@ export function TriggerMenu() {
   const switchMenuChoice: GuideChoice = { id: title, title, note, icon: 'blocks', bricks: [] }
   const all = useMemo(() => [...triggerChoices(bricks), ...templateChoices(), PAY_LIST], [bricks])
   const choices = [...all.filter(({ id }) => ON_CHAIN.has(id) === onChain), switchMenuChoice]
-  const [isPaying, setPaying] = useState(false)
+  const [isPaying, setPaying] = useKeptState('chosen-pay-list', false)
   const guide = useGuide()
   const openTemplate = useOpenTemplate()
   function answer(choice: GuideChoice) {

@@ -2,16 +2,13 @@
 import { toast } from '@/app/_ui/overlays/toast'
 import { type Graph, parseGraph } from '@/engine/core'
 import { callApi, routes, toProblem } from '../../_client/api'
-import { useSaver } from '../save/save-context'
 import { useEditorStore } from '../state/context'
 
 /** Returns a function that puts a whole workflow on the empty canvas. */
 export function useOpenGraph(): (graph: Graph) => void {
   const store = useEditorStore()
-  const saver = useSaver()
   return (graph) => {
-    if (saver) saver.begin(graph)
-    else store.getState().commit({ graph, selection: [] })
+    store.getState().commit({ graph, selection: [] })
     requestAnimationFrame(() => store.getState().canvas?.open())
   }
 }

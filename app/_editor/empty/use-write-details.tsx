@@ -1,5 +1,6 @@
 'use client'
 import { useRef, useState } from 'react'
+import { useKeptState } from '@/app/_client/reload/use-kept-state'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { readDecimal, writeDecimal } from '@/bricks/kit'
@@ -14,8 +15,8 @@ const NUMBER = /^-?\d{1,60}(?:\.\d{1,36})?$/
 
 /** Returns the fields beside the last question, and a function that reads them for an answer. That gives undefined if one must be corrected. */
 export function useWriteDetails(choices: readonly GuideChoice[], graphContext: GraphContext) {
-  const [typedName, setName] = useState<string>()
-  const [typical, setTypical] = useState('')
+  const [typedName, setName] = useKeptState<string | undefined>('guide-feed-name', undefined)
+  const [typical, setTypical] = useKeptState('guide-typical-value', '')
   const [invalid, setInvalid] = useState<keyof WriteDetails>()
   const inputs = { name: useRef<HTMLInputElement>(null), typical: useRef<HTMLInputElement>(null) }
   const asksName = choices.find((choice) => choice.asksName)?.asksName

@@ -86,18 +86,11 @@ describe('saving', () => {
     expect(backend.kept.get(id)?.graph).toMatchObject({ name: 'First 2', nodes: template.nodes })
   })
 
-  it('saves a template that was put on an empty canvas with its first change', async () => {
-    const { saver, store, call, save } = open(backend, draftStorage)
-    saver.begin(addNode(emptyGraph('Feed'), { id: 'manual', version: 1 }, { x: 0, y: 0 }).graph)
+  it('saves a whole workflow that a guide puts on an empty canvas, without a further edit', async () => {
+    const { saver, store, save } = open(backend, draftStorage)
+    store.getState().commit({ graph: addNode(emptyGraph('Feed'), { id: 'manual', version: 1 }, { x: 0, y: 0 }).graph })
     await pass(5000)
-    expect([save(), backend.kept.size, store.getState().history.present.nodes.length]).toEqual(['nothing', 1, 1])
-    store.getState().undo()
-    await pass(5000)
-    expect([save(), backend.kept.size]).toEqual(['nothing', 1])
-    store.getState().redo()
-    call('Mine')
-    await pass(5000)
-    expect(backend.kept.get(saver.view.getState().id ?? '')?.graph.name).toBe('Mine')
+    expect([save(), backend.kept.get(saver.view.getState().id ?? '')?.graph.name]).toEqual(['saved', 'Feed'])
   })
 
   it('keeps edits in the browser while the server is away, and saves them when it is back', async () => {

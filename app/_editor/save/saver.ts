@@ -39,13 +39,6 @@ export class Saver {
     return save.state !== 'saved' && save.state !== 'nothing'
   }
 
-  /** Puts a template on the canvas. If the workflow does not exist yet, it is only created by the first edit after this. */
-  begin(graph: Graph): void {
-    const { session } = this
-    if (this.view.getState().id === undefined && !session.busy) session.saved = graph
-    session.deps.store.getState().commit({ graph, selection: [] })
-  }
-
   /** Saves without waiting for the debounce or the backoff. */
   saveNow(): void {
     this.autosave.cancel()

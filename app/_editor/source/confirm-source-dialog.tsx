@@ -1,5 +1,6 @@
 'use client'
 import { useState } from 'react'
+import { InnerAnswerScope, useAnswer } from '@/app/_client/reload/use-kept-state'
 import { Window } from '@/app/_ui/overlays/window'
 import { DEMO_CONTRACTS, SAMPLE_CONSUMERS_CHAIN } from '@/engine/core'
 import type { ConfirmedSource } from '@/engine/workflow/source'
@@ -61,7 +62,7 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
   const { fetched, busy, isEdited } = state
   const address = useAddress(state.fields.url ?? '', addresses?.target)
   const [received] = useState(fetched)
-  const [name, setName] = useState<string>()
+  const [name, setName] = useAnswer<string | undefined>('name', undefined)
   const loaded = fetched?.ok && !address.isActive ? fetched : undefined
   const hasForm = request !== undefined || response === undefined
   const demoChain = address.chains.find(({ id }) => id === SAMPLE_CONSUMERS_CHAIN)
@@ -91,17 +92,18 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
         <RequestStatus state={state} />
       )}
       {loaded && (
-        <ConfirmStep
-          {...options}
-          key={String(loaded.request.url)}
-          text={loaded.text}
-          url={loaded.request.url}
-          name={options.name === undefined ? undefined : (name ?? options.name)}
-          onNameChange={setName}
-          blockedReason={busy ? texts.blocked.pending : isEdited ? texts.blocked.edited : undefined}
-          check={check && ((source) => check({ ...source, request: loaded.request }, loaded.text))}
-          onConfirm={(source, next, details) => onConfirm({ ...source, request: loaded.request }, loaded.text, next, details)}
-        />
+        <InnerAnswerScope key={String(loaded.request.url)} name={String(loaded.request.url)}>
+          <ConfirmStep
+            {...options}
+            text={loaded.text}
+            url={loaded.request.url}
+            name={options.name === undefined ? undefined : (name ?? options.name)}
+            onNameChange={setName}
+            blockedReason={busy ? texts.blocked.pending : isEdited ? texts.blocked.edited : undefined}
+            check={check && ((source) => check({ ...source, request: loaded.request }, loaded.text))}
+            onConfirm={(source, next, details) => onConfirm({ ...source, request: loaded.request }, loaded.text, next, details)}
+          />
+        </InnerAnswerScope>
       )}
     </Window>
   )

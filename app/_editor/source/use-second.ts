@@ -1,13 +1,14 @@
 'use client'
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
+import { useAnswer } from '@/app/_client/reload/use-kept-state'
 import { mergeChoices, type SourceChoices } from '@/engine/workflow/source'
 import { type GuardEdits, readGuardForm } from './settings/guard-form'
 import { useProposal } from './use-proposal'
 
 /** Holds the second number of a final result, which is read from the same response as the first, under the same condition. */
 export function useSecond(text: string, { format, delimiter, table, headerRow, when, time, dateOrder, timeZone }: SourceChoices) {
-  const [own, setOwn] = useState<SourceChoices>()
-  const [guardEdits, setGuardEdits] = useState<GuardEdits>({})
+  const [own, setOwn] = useAnswer<SourceChoices | undefined>('second', undefined)
+  const [guardEdits, setGuardEdits] = useAnswer<GuardEdits>('second-guards', {})
   const choices = useMemo(
     () => ({ time, dateOrder, timeZone, ...own, format, delimiter, table, headerRow, when, final: true }),
     [own, format, delimiter, table, headerRow, when, time, dateOrder, timeZone],

@@ -1,5 +1,6 @@
 'use client'
 import { useMemo, useState } from 'react'
+import { useAnswer } from '@/app/_client/reload/use-kept-state'
 import { type Location, textAt } from '@/bricks/kit/confirmed/source'
 import { type Combination, type Guards, givesNumber, mergeChoices, type SourceChoices } from '@/engine/workflow/source'
 import { same } from '../versions/same'
@@ -36,15 +37,15 @@ export function useStep(
   { choices: initial, isResult, peers, guards: kept, asksCondition = false, present, ...options }: StepOptions,
 ) {
   const [match] = useState(() => (peers && !initial ? findMatch(text, peers) : undefined))
-  const [choices, setChoices] = useState<SourceChoices>(() =>
+  const [choices, setChoices] = useAnswer<SourceChoices>('choices', () =>
     typeof initial === 'function' ? initial(text) : (initial ?? (match ? { value: match } : {})),
   )
   const final = isResult || (peers ? false : choices.final)
   const decided = useMemo(() => ({ ...choices, final }), [choices, final])
   const { second, pickSecond } = useSecond(text, choices)
-  const [combine, setCombine] = useState(options.combine ?? 'sum')
-  const [mode, setMode] = useState<PickMode>(asksCondition && choices.value !== undefined && !choices.when ? 'when' : 'value')
-  const [guardEdits, setGuardEdits] = useState<GuardEdits>(kept ? editsOf(kept) : {})
+  const [combine, setCombine] = useAnswer('combine', options.combine ?? 'sum')
+  const [mode, setMode] = useAnswer<PickMode>('mode', asksCondition && choices.value !== undefined && !choices.when ? 'when' : 'value')
+  const [guardEdits, setGuardEdits] = useAnswer<GuardEdits>('guards', kept ? editsOf(kept) : {})
   const hours = readHoursForm(guardEdits)
   const { response, proposal, isPending } = useProposal(text, decided, combine, {
     openingHours: hours.value,

@@ -1,8 +1,12 @@
 'use client'
 import { useSearchParams } from 'next/navigation'
 import { useMemo, useRef, useState } from 'react'
+import { restoreKept, useKeep } from '@/app/_client/reload/use-kept-state'
 import type { Json, Parameter } from '@/engine/core'
 import { changedValues, MAX_QUERY_CHARS, readQuery, writeQuery } from './form-link'
+
+/** The key under which a reload keeps the values that are too long for the address bar. */
+const LONG_QUERY_KEY = 'template-form'
 
 interface Edits {
   /** An undefined value overrides the link’s value with the default. */
@@ -12,13 +16,16 @@ interface Edits {
 
 /** The form’s values: those of the link that opened it, with the user’s edits on top. Each edit updates the address bar. */
 export function useFormInput(parameters: readonly Parameter[]) {
-  const [search] = useState(useSearchParams().toString())
+  const searchParams = useSearchParams()
+  const [search] = useState(() => restoreKept<string>(LONG_QUERY_KEY) ?? searchParams.toString())
   const link = useMemo(() => readQuery(parameters, search), [parameters, search])
   const [edits, setEdits] = useState<Edits>({ values: {} })
   // A field may report several changes before the next render.
   const latest = useRef(edits)
   const values = useMemo(() => changedValues(parameters, { ...link.values, ...edits.values }), [parameters, link, edits.values])
   const name = edits.name ?? link.name
+  const query = writeQuery(parameters, { values, name })
+  useKeep(LONG_QUERY_KEY, query.length > MAX_QUERY_CHARS ? query : undefined)
 
   function edit(next: Edits) {
     latest.current = next
@@ -31,7 +38,7 @@ export function useFormInput(parameters: readonly Parameter[]) {
   return {
     values,
     name,
-    query: writeQuery(parameters, { values, name }),
+    query,
     link,
     setName: (next: string) => edit({ ...latest.current, name: next }),
     setValue: (key: string, value: Json | undefined) => setValues({ [key]: value }),

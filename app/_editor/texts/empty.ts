@@ -4,6 +4,12 @@ export const emptyTexts = {
     title: 'What should the chain know?',
     stepByStep: 'Build step by step',
     template: 'Start from a template',
+    firstBrick: {
+      title: 'Or add the first brick',
+      text: 'Start with any brick. The editor adds the trigger.',
+      sources: { 'http-fetch': 'a value from a URL', 'price-oracle': 'a coin’s price', 'evm-read': 'a value from a contract' },
+      other: { title: 'Another brick', note: 'search the palette' },
+    },
     pasteOrDrop: 'You can also paste or drop a workflow or job here.',
     triggers: {
       cron: 'At set times',
@@ -27,6 +33,6 @@ export const emptyTexts = {
     otherTriggers: ['Back', 'other triggers'],
     allTemplates: 'All templates',
     commands: 'All commands',
-    missing: 'To deploy, add a trigger, an agreement and a write',
+    missing: 'No bricks yet',
   },
 } as const

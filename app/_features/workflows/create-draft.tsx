@@ -1,4 +1,5 @@
 'use client'
+import { useReopenedDraft } from '@/app/_editor/draft/use-reopened-draft'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { useCreate } from './use-import'
 
@@ -7,5 +8,6 @@ const DraftWindow = lazyComponent(() => import('@/app/_editor/draft/draft-window
 
 /** The dialog that drafts a workflow from the sentence or job that was entered in a list, if there is one. */
 export function CreateDraft({ creation: { drafted, draft } }: { creation: ReturnType<typeof useCreate> }) {
+  useReopenedDraft(draft)
   return drafted ? <DraftWindow key={drafted.text} source={drafted} onClose={() => draft(undefined)} /> : null
 }

@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
+import { AnswerScope, useAnswer } from '@/app/_client/reload/use-kept-state'
 import { useQuery } from '@/app/_client/use-query'
 import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
@@ -26,8 +27,21 @@ import { payGuideTexts as texts } from './texts'
 
 const ASSETS = (['token', 'coins'] as const).map((value) => ({ value, label: texts.assets[value] }))
 
+interface GuideProps {
+  url?: string | undefined
+  onClose: () => void
+}
+
 /** Asks for a list, its columns and how it is paid, and puts the confirmed workflow on the empty canvas. */
-export function PayListGuide({ url, onClose }: { url?: string | undefined; onClose: () => void }) {
+export function PayListGuide(props: GuideProps) {
+  return (
+    <AnswerScope name="pay-list">
+      <PayListWindow {...props} />
+    </AnswerScope>
+  )
+}
+
+function PayListWindow({ url, onClose }: GuideProps) {
   const query = useQuery(routes.getTemplate, { params: { slug: 'pay-list' } })
   const state = useSourceRequest(url ? { url } : {})
   const loaded = state.fetched?.ok ? state.fetched : undefined
@@ -67,9 +81,9 @@ function Questions({ template, loaded, blockedReason, onClose }: QuestionsProps)
     [store, template],
   )
   const [safe] = useState(() => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0)
-  const [asset, setAsset] = useState<PaidAsset>('token')
-  const [typedAllowance, setAllowance] = useState<string>()
-  const [tellUrl, setTellUrl] = useState('')
+  const [asset, setAsset] = useAnswer<PaidAsset>('asset', 'token')
+  const [typedAllowance, setAllowance] = useAnswer<string | undefined>('allowance', undefined)
+  const [tellUrl, setTellUrl] = useAnswer('tell', '')
   const graph = useMemo(() => drawPayments(template, asset, safe), [template, asset, safe])
   const found = useMemo(() => (hasBricks ? findLists(graph, catalogue)[0] : undefined), [hasBricks, graph, catalogue])
   if (!found) return <SkeletonRows rows={3} />
@@ -104,19 +118,20 @@ function Questions({ template, loaded, blockedReason, onClose }: QuestionsProps)
     return { fields, problem: errors.allowance ?? errors.tellUrl }
   }
   return (
-    <ListStep
-      key={String(loaded.request.url)}
-      text={loaded.text}
-      found={found}
-      catalogue={catalogue}
-      blockedReason={blockedReason}
-      askAbout={askAbout}
-      onClose={onClose}
-      onConfirm={(result, rows) => {
-        onClose()
-        open(finishPayments(confirmList(graph, found, catalogue, result, loaded.request).graph, answersFor(rows), catalogue))
-        toast.ok(texts.added, { text: texts.next })
-      }}
-    />
+    <AnswerScope key={String(loaded.request.url)} name={String(loaded.request.url)}>
+      <ListStep
+        text={loaded.text}
+        found={found}
+        catalogue={catalogue}
+        blockedReason={blockedReason}
+        askAbout={askAbout}
+        onClose={onClose}
+        onConfirm={(result, rows) => {
+          onClose()
+          open(finishPayments(confirmList(graph, found, catalogue, result, loaded.request).graph, answersFor(rows), catalogue))
+          toast.ok(texts.added, { text: texts.next })
+        }}
+      />
+    </AnswerScope>
   )
 }

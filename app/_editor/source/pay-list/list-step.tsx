@@ -1,5 +1,6 @@
 'use client'
-import { type ReactNode, useMemo, useState } from 'react'
+import { type ReactNode, useMemo } from 'react'
+import { useAnswer } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import type { Catalogue } from '@/engine/core'
 import { type ListChoices, type ListInGraph, type ListProposal, proposeList } from '@/engine/workflow/source'
@@ -26,7 +27,7 @@ interface Props {
 
 /** A pay list, what each row pays, and the button that confirms that. */
 export function ListStep({ text, found, catalogue, blockedReason, askAbout, onConfirm, onClose }: Props) {
-  const [choices, setChoices] = useState<ListChoices>({})
+  const [choices, setChoices] = useAnswer<ListChoices>('choices', {})
   const choose = (change: ListChoices) => setChoices({ ...choices, ...change })
   const proposal = useMemo(() => proposeList(text, found, catalogue, choices), [text, found, catalogue, choices])
   const { rows, questions, doubts, fault, confirmed, result } = proposal

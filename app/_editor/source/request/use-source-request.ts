@@ -1,9 +1,10 @@
 'use client'
 import { useEffect, useRef, useState } from 'react'
 import { type Problem, toProblem } from '@/app/_client/api'
+import { restoreKept, useAnswerKey, useKeep } from '@/app/_client/reload/use-kept-state'
 import { type Fetched, fetchResponse, type SourceRequest } from './fetch-response'
 import { checkFields, fieldsOf, type RequestFields, settingsOf, withoutFields, withUrl } from './request-fields'
-import { openSession, type StoredKey, storeKeys } from './store-key'
+import { findKeyInUrl, openSession, type StoredKey, storeKeys } from './store-key'
 
 /** The first version of HTTP fetch that has OAuth2, HMAC, client certificates and redirect hosts. */
 const ACCESS_VERSION = 6
@@ -18,12 +19,24 @@ function settingsFor(url: string, request: SourceRequest): SourceRequest {
   return Object.fromEntries(Object.entries(request).filter(([name]) => name === 'timeoutMs' || name === 'retries'))
 }
 
+/** What a reload keeps of the form. It has no key that is still in plain text. */
+interface KeptRequest {
+  url?: string | undefined
+  /** The request that the user has sent, which is sent again. */
+  sent?: SourceRequest | undefined
+}
+
 /** Holds the request form and its response. A request that has a URL is sent at once, unless its `response` is already known. */
-export function useSourceRequest(initial: SourceRequest, response?: string, fetchVersion?: number) {
-  const [fields, setFields] = useState(() =>
-    fieldsOf((initial.auth ?? 'none') === 'none' ? { ...initial, auth: 'bearer', authValue: '' } : initial),
-  )
-  const [first] = useState(() => ({ request: initial, sendsAtOnce: response === undefined && !checkFields(fields) }))
+export function useSourceRequest(given: SourceRequest, response?: string, fetchVersion?: number) {
+  const answerKey = useAnswerKey('request')
+  const [kept] = useState(() => restoreKept<KeptRequest>(answerKey))
+  const initial = kept?.sent ?? given
+  const [fields, setFields] = useState<RequestFields>(() => ({
+    ...fieldsOf((initial.auth ?? 'none') === 'none' ? { ...initial, auth: 'bearer', authValue: '' } : initial),
+    ...(kept?.url !== undefined && { url: kept.url }),
+  }))
+  const wasUnsent = kept !== undefined && kept.sent === undefined
+  const [first] = useState(() => ({ request: initial, sendsAtOnce: response === undefined && !wasUnsent && !checkFields(fields) }))
   const [fetched, setFetched] = useState<Fetched | undefined>(
     response === undefined ? undefined : { request: initial, ok: true, text: response },
   )
@@ -33,6 +46,12 @@ export function useSourceRequest(initial: SourceRequest, response?: string, fetc
   const [stored, setStored] = useState<StoredKey[]>([])
   const [keyProblem, setKeyProblem] = useState<Problem>()
   const running = useRef<AbortController>(undefined)
+  const lastSent = fetched?.request ?? (first.sendsAtOnce ? first.request : undefined)
+  const isShownRequest = !isEdited && lastSent?.url === fields.url?.trim()
+  useKeep(answerKey, {
+    url: findKeyInUrl(fields.url ?? '') ? undefined : fields.url,
+    sent: isShownRequest ? lastSent : undefined,
+  } satisfies KeptRequest)
 
   async function send(prepare: () => Promise<SourceRequest>) {
     running.current?.abort()
