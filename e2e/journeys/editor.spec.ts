@@ -83,7 +83,6 @@ test('a feed is drawn and run with the mouse alone', async ({ page }) => {
     await place('Feed write', 720, 500)
   })
   await test.step('draw the wires', async () => {
-    await join(['Cron', 'run'], ['Price oracle', 'run'])
     await join(['Price oracle', 'price'], ['Median', 'value'])
     await join(['Median', 'value'], ['Feed write', 'value'])
     await compiles(page)

@@ -35,7 +35,6 @@ test('from an empty canvas, by mouse, a loop adds up the balances of 40 addresse
     for (let n = 0; n < 2; n++) await page.getByRole('button', { name: 'Zoom out' }).click()
     await place('EVM read', 130, 260)
     await readToken(page, fresh, 'holders')
-    await join(['Manual', 'run'], [holders, 'run'])
   })
   await test.step('read the balance of each in a loop', async () => {
     await place('Loop', 440, 70)

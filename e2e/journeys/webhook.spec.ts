@@ -34,7 +34,6 @@ test('a sender is chosen, and its messages start runs of a workflow that was dra
     await place('Price oracle', 150, 500)
     await place('Median', 430, 500)
     await place('Feed write', 720, 500)
-    await join(['Webhook', 'run'], ['Price oracle', 'run'])
     await join(['Price oracle', 'price'], ['Median', 'value'])
     await join(['Median', 'value'], ['Feed write', 'value'])
     await brick(page, 'Price oracle').click()

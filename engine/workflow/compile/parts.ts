@@ -2,7 +2,7 @@ import { isAgreedTrigger } from '../../../bricks/kit'
 import type { Diagnostic } from '../graph/diagnostic'
 import { agreeFix, type PlacedNodes } from './agree-fix'
 import { type Branching, type RequiredBranches, requiredBranchesOf } from './branches'
-import { chooseAgreement, isPassThrough } from './choose-agreement'
+import { isPassThrough } from './choose-agreement'
 import type { Part } from './plan'
 import type { ResolvedNode } from './resolve'
 
