@@ -245,6 +245,7 @@ export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './work
 export { unsafeMethodOf } from './workflow/graph/unsafe-method'
 export { applyUpgrades, upgradeFixOf } from './workflow/graph/upgrade'
 export { addressQuerySchema, addressResultSchema } from './workflow/source/address/candidate'
+export { dropTestedRanges } from './workflow/source/entries/tested-ranges'
 export { type BrickRename, carryState } from './workflow/upgrade/carry-state'
 export { settingFields, withUnit } from './workflow/upgrade/format-setting'
 export { setConfirmations } from './workflow/upgrade/set-confirmations'

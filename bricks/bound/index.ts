@@ -48,7 +48,11 @@ export default defineBrick({
   }),
   check: ({ config, inputs }) => checkLimits(config, inputs),
   data: { decimalShift: () => ({ places: 0 }) },
-  flow: { passesValue: ({ outside }) => outside === 'fault', limitsValue: true },
+  flow: {
+    passesValue: ({ outside }) => outside === 'fault',
+    limitsValue: true,
+    valueRanges: ({ min, max, outside }) => (outside === 'replace' ? [] : [{ min, max }]),
+  },
   summaryPhrase: describe,
   editor: {
     autoWireHints: { aside: ['within'] },

@@ -3,6 +3,7 @@ import { checkCondition } from './check'
 import { conditionConfig, OPERATORS, takesRight } from './config'
 import { decide } from './decide'
 import { conditionFlow } from './flow'
+import { valueTestOf } from './value-test'
 
 export const condition = defineBrick({
   id: 'condition',
@@ -35,7 +36,7 @@ export const condition = defineBrick({
     right: { title: 'Compared with', accepts: ['any'], optional: true, setting: 'right', listsAreJson: true },
   },
   outputs: { true: 'signal', false: 'signal' },
-  flow: conditionFlow,
+  flow: { ...conditionFlow, testsValue: valueTestOf },
   check: ({ config, inputs }) => checkCondition(config, inputs),
   summaryPhrase: ({ operator, right }) => `if it ${OPERATORS[operator].words}${takesRight(operator) ? ` ${right}` : ''}`,
   editor: {

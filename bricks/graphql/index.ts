@@ -60,6 +60,7 @@ const firstVersion = defineBrick({
   data: { origins: () => ({ data: 'whole' }) },
   summaryPhrase: (config) => `query ${hostOf(config.url)}`,
   editor: {
+    document: { origin: 'request', setting: 'url', json: 'data' },
     subtitle: (config) => hostOf(config.url),
     rows: (config) => [
       { label: 'Query', value: nameOf(config.query) },

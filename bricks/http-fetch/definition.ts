@@ -64,6 +64,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     summaryPhrase: (config) => `read ${hostOf(config.url)}`,
     editor: {
       autoWireHints: { aside: ['status'] },
+      document: { origin: 'request', setting: 'url', json: 'body', text: 'text' },
       subtitle: (config) => hostOf(config.url),
       rows: (config) => [
         { label: config.method, value: parseUrl(config.url).pathname },

@@ -11,6 +11,7 @@ import { earlierVersions } from './earlier'
 import { select } from './select'
 import { asJson } from './take-from'
 import { withStandardDefaults } from './typed-defaults'
+import { withTextTypes } from './typed-value'
 
 /** The type of one selected value. */
 function typeOf(config: JsonSelectConfig, inputs: InputTypes): string {
@@ -117,7 +118,7 @@ const v7 = withConfirmedSource(
 )
 
 export default {
-  ...withConfirmedText(v7, 'expand'),
+  ...withTextTypes(withConfirmedText(v7, 'expand')),
   version: 7,
   earlier: [...earlier, v6].map((brick) => withConstantWarning(withConfirmedText(brick, 'warn'))),
 }

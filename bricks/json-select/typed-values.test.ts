@@ -64,3 +64,11 @@ it('is misread by version 6 only if it respells a number of typed JSON', () => {
   expect(misreading(`{"a":${AMOUNT}}`)).toContain(`${AMOUNT} as “1.5e+21”`)
   for (const json of [`{"a":1,"b":${AMOUNT}}`, '{"a":2.5e-7}', '{"a":"x\\ny"}', '{}']) expect(misreading(json)).toBeUndefined()
 })
+
+it('reads a confirmed text as an address or a time, and refuses one that is neither', async () => {
+  const confirmed = { value: { path: '$.a', as: 'text', type: 'text' } }
+  expect(await select({ confirmed, textAs: 'address' }, `{"a":"${ADDRESS}"}`)).toBe(ADDRESS.toLowerCase())
+  expect(await select({ confirmed, textAs: 'time' }, '{"a":"2026-03-01T12:00:00Z"}')).toBe(1_772_366_400_000)
+  await expect(select({ confirmed, textAs: 'address' }, '{"a":"nobody"}')).rejects.toThrow('nobody')
+  await expect(select({ confirmed, textAs: 'time' }, '{"a":"2026-03-01 12:00"}')).rejects.toMatchObject({ code: 'path_type' })
+})

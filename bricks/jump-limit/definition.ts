@@ -25,7 +25,10 @@ export const defineJumpLimit = (version: number, config: typeof v1ConfigSchema |
     },
     stateful: true,
     // `withheldOutputs` is not declared: a write behind this brick keeps its heartbeat, so that consumers see a held feed go stale.
-    flow: { hold: { assertValid, holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined } },
+    flow: {
+      hold: { assertValid, holds, quietRange, heldValue, hasReference: (state) => readState(state).reference !== undefined },
+      valueRanges: ({ expectedMin = '', expectedMax = '' }: Config) => [{ min: expectedMin, max: expectedMax }],
+    },
     check: ({ config }) => checkConfig(config),
     codes: {
       jump_limit_wide: {

@@ -1,4 +1,4 @@
-import { defineBrick, hostOf, type InputPort, type Need, splitPair, writeDecimal } from '../kit'
+import { add, defineBrick, hostOf, type InputPort, type Need, readDecimal, splitPair, writeDecimal } from '../kit'
 import { fieldName } from '../kit/confirmed/describe'
 import { describeIdle } from '../kit/hours/describe'
 import { averagingLagOf, describeBounds } from '../kit/onchain/bounds'
@@ -73,6 +73,7 @@ export const defineSources = (version: 1 | 2) =>
       averagingLagMs: averagingLagOf,
       bounds: describeBounds,
     },
+    flow: { valueRanges },
     data: { outputName: valueName },
     summaryPhrase(config) {
       const [first, second] = config.sources
@@ -160,4 +161,16 @@ function refuseAmount(config: SourcesConfig, amount: string) {
 
 function valueName({ name, pair, sources: [first] }: SourcesConfig): string {
   return name || pair || (first && isUrlEntry(first) ? fieldName(first.confirmed.value.path) : 'a number')
+}
+
+/** Returns those limits of the entries beyond which too few sources are left. */
+function valueRanges(config: SourcesConfig) {
+  const ifBinding = (limit: string | undefined, step: string) =>
+    limit && refuseAmount(config, writeDecimal(add(readDecimal(limit), readDecimal(step)))) ? limit : ''
+  return mainEntriesOf(config.sources).flatMap((entry) => {
+    if (!isUrlEntry(entry)) return []
+    const { range, proposedRange, positive } = entry.guards
+    const { min = positive ? '0' : '', max } = range ?? proposedRange ?? {}
+    return [{ min: ifBinding(min, '-0.000001'), max: ifBinding(max, '0.000001') }]
+  })
 }

@@ -1,6 +1,7 @@
 import { defineBrick } from '../kit'
 import { checkFormulaCases, checkValueCases, chooseCase } from './choose-case'
 import { OTHERWISE, switchConfig } from './config'
+import { valueTestOf } from './value-test'
 
 export const switchBrick = defineBrick({
   id: 'switch',
@@ -22,7 +23,10 @@ export const switchBrick = defineBrick({
   }),
   outputs: ({ config }) => Object.fromEntries([...config.cases.map(({ name }) => name), OTHERWISE].map((name) => [name, 'signal'])),
   check: ({ config, inputs }) => (config.by === 'value' ? checkValueCases(config, inputs.value) : checkFormulaCases(config)),
-  flow: { condition: { lacksValue: ({ cases }, { value }) => value === null && !cases.some(({ when }) => when.includes('null')) } },
+  flow: {
+    testsValue: valueTestOf,
+    condition: { lacksValue: ({ cases }, { value }) => value === null && !cases.some(({ when }) => when.includes('null')) },
+  },
   codes: {
     duplicate_case: {
       title: 'Two cases are equal',

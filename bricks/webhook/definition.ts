@@ -47,6 +47,7 @@ export const defineWebhook = <Schema extends z.ZodObject>(
     summaryPhrase: (config) => `when ${describeWebhook(read(config))} arrives`,
     editor: {
       autoWireHints: { aside: ['time'] },
+      document: { origin: 'sample', setting: 'sample', json: 'payload' },
       subtitle: (config) => subtitleOf(read(config)),
       rows: (config) => rowsOf(read(config)),
     },

@@ -6,6 +6,11 @@ if (typeof window !== 'undefined') for (const kind of ['keydown', 'pointerdown']
 /** Counts key and button presses, so that deferred work can detect that the user has acted in the meantime. */
 export const userInputCount = (): number => inputCount
 
+/** Ends the attempts of {@link focusBrick}, so that a field can keep the focus. */
+export function stopFocusingBrick(): void {
+  inputCount++
+}
+
 /**
  * Focuses a brick, and keeps doing so while the view moves, because a brick is rendered only once it is in view. It stops if the user has
  * pressed something after `since`.

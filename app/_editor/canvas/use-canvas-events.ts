@@ -19,6 +19,7 @@ import { connect } from '../edit/nodes'
 import { reconnect, withoutWire } from '../edit/reconnect'
 import { BRICK_FILE_MIME, BRICK_MIME } from '../palette/brick-mime'
 import { dropCustomBrick } from '../palette/drop-custom-brick'
+import { allowFieldDrop, dropField } from '../response/drop-field'
 import { useEditorStore } from '../state/context'
 import type { PortEnd } from '../state/store'
 import { editorTexts } from '../texts'
@@ -201,16 +202,17 @@ export function useCanvasEvents(readOnly: boolean) {
         if (id !== undefined) store.getState().select([id])
       },
       onDragOver: (event: DragEvent) => {
-        if (!event.dataTransfer.types.includes(BRICK_MIME)) return
+        if (allowFieldDrop(event) || !event.dataTransfer.types.includes(BRICK_MIME)) return
         event.preventDefault()
         event.dataTransfer.dropEffect = 'copy'
         splice.hover(flow.screenToFlowPosition({ x: event.clientX, y: event.clientY }))
       },
       onDrop: (event: DragEvent) => {
-        const id = event.dataTransfer.getData(BRICK_MIME)
-        if (id === '' || readOnly) return
-        event.preventDefault()
         const at = flow.screenToFlowPosition({ x: event.clientX, y: event.clientY })
+        if (readOnly || dropField(store, event, { at, brick: brickAt(at)?.id })) return
+        const id = event.dataTransfer.getData(BRICK_MIME)
+        if (id === '') return
+        event.preventDefault()
         if (splice.placeCustom(event.dataTransfer.getData(BRICK_FILE_MIME), at)) return
         if (!dropCustomBrick(store, event, at)) splice.place(id, at)
       },

@@ -2,7 +2,9 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
+import { Skeleton } from '@/app/_ui/display/skeleton'
 import type { Brick } from '@/bricks/kit'
+import type { DocumentHints } from '@/bricks/kit/definition/editor'
 import type { Diagnostic, Graph, GraphNode } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { lazyComponent } from '../../_ui/lazy-component'
@@ -13,6 +15,7 @@ import { showsGuideCard } from '../empty/collapse-palette'
 import { commitSetting } from '../parameters/commit-setting'
 import { Promotable } from '../parameters/promotable'
 import { proposeParameter } from '../parameters/propose-parameter'
+import { BackToResponse } from '../response/back-to-response'
 import { keepQuotesWired } from '../source/list/keep-quotes-wired'
 import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
@@ -26,6 +29,9 @@ import { ConfirmOffer, READER_BRICKS } from './widgets/source'
 import { nameOf, type WidgetProps } from './widgets/widget'
 
 const TokenOffer = lazyComponent(() => import('./token/token-offer').then((module) => module.TokenOffer), { rare: true })
+const DocumentSetting = lazyComponent(() => import('../response/document-setting').then((module) => module.DocumentSetting), {
+  fallback: <Skeleton className="h-16" />,
+})
 const TargetFields = lazyComponent(() => import('./target-fields').then((module) => module.TargetFields), { rare: true })
 const FeedTargets = lazyComponent(() => import('./feed-targets').then((module) => module.FeedTargets), { rare: true })
 
@@ -75,6 +81,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   if (fields.length === 0) return <p className="text-ink-3 text-xs">{editorTexts.inspector.noSettings}</p>
   return (
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={finishEntry}>
+      <BackToResponse node={node} />
       {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
       <Fields fields={basic} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
@@ -135,7 +142,8 @@ function Fields({
             propose={(graph) => proposeParameter(graph, node, brick, field.name)}
           >
             {(action) => (
-              <WidgetField
+              <SettingField
+                hints={brick.editor?.document}
                 action={action}
                 field={field}
                 node={node}
@@ -154,6 +162,11 @@ function Fields({
       ))}
     </div>
   )
+}
+
+/** A setting’s field. The one from which a source gets its document also shows that document. */
+function SettingField({ hints, ...props }: WidgetProps & { hints: DocumentHints | undefined }) {
+  return hints?.setting === props.field.name ? <DocumentSetting {...props} hints={hints} /> : <WidgetField {...props} />
 }
 
 /** Returns the function that opens the step “Confirm a source” for a brick, unless the graph is read-only. */

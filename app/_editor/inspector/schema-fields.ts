@@ -71,11 +71,13 @@ export interface FormField {
 
 const fieldCache = new WeakMap<Brick, FormField[]>()
 
-/** The fields of a brick’s settings in the order of its schema. */
+/** The fields of a brick’s settings in the order of its schema, except that the URL of a source comes first. */
 export function formFields(brick: Brick): FormField[] {
   const before = fieldCache.get(brick)
   if (before) return before
-  const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick)))
+  const { origin, setting } = brick.editor?.document ?? {}
+  const isUrl = ({ name }: FormField) => origin === 'request' && name === setting
+  const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick))).toSorted((a, b) => Number(isUrl(b)) - Number(isUrl(a)))
   fieldCache.set(brick, fields)
   return fields
 }

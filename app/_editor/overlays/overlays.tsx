@@ -22,6 +22,7 @@ const CompareWindow = lazyComponent(() => import('../versions/compare/compare-wi
   rare: true,
 })
 const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
+const FieldOverlay = lazyComponent(() => import('../response/field-overlay').then(({ FieldOverlay }) => FieldOverlay), { rare: true })
 const SourceOverlay = lazyComponent(() => import('../source/source-overlay').then(({ SourceOverlay }) => SourceOverlay), { rare: true })
 const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
 const StressWindow = lazyComponent(() => import('./stress-window').then(({ StressWindow }) => StressWindow), { rare: true })
@@ -60,6 +61,7 @@ export function Overlays() {
       {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'backtest' && <Backtest />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
+      {overlay?.kind === 'field' && <FieldOverlay field={overlay.field} drop={overlay.drop} />}
       {overlay?.kind === 'source' && <SourceOverlay node={overlay.node} entry={overlay.entry} refused={overlay.refused} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}

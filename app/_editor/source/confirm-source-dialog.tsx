@@ -21,6 +21,8 @@ import type { StepOptions } from './use-step'
 
 interface Props extends StepOptions {
   title?: string | undefined
+  /** Replaces the sentence above a `response` that has no request. */
+  origin?: string | undefined
   /** The settings of HTTP fetch. With a URL, the response is loaded at once. */
   request?: SourceRequest | undefined
   /** The version of HTTP fetch that sends the request. The default is the newest. */
@@ -67,7 +69,13 @@ function SourceWindow({ title = texts.title, request, fetchVersion, response, ex
   const hasForm = request !== undefined || response === undefined
   const demoChain = address.chains.find(({ id }) => id === SAMPLE_CONSUMERS_CHAIN)
   const prompt = addresses ? addressTexts.intro : texts.intro
-  const intro = !loaded ? prompt : !hasForm ? texts.reader.lastInput : loaded === received ? texts.compare.recorded : undefined
+  const intro = !loaded
+    ? prompt
+    : !hasForm
+      ? (options.origin ?? texts.reader.lastInput)
+      : loaded === received
+        ? texts.compare.recorded
+        : undefined
   return (
     <Window wide full={loaded !== undefined} title={title} text={intro} onClose={options.onClose}>
       {hasForm && <RequestForm state={state} address={addresses && address} />}

@@ -56,7 +56,7 @@ export const sourceTexts = {
     keyNotStored: 'The key was not stored',
     signIn: 'Sign in',
     allowHost: (host: string) =>
-      `Workers reach only public addresses. To allow this one, restart the installation with the environment variable PHAT_ALLOW_HOSTS=${host}, or ask its admin to. Separate several hosts with commas. Then choose Load.`,
+      `Workers reach only public addresses. To allow this one, restart the installation with the environment variable PHAT_ALLOW_HOSTS=${host}, or ask its admin to. Separate several hosts with commas. Then try again.`,
     acceptError: 'Use the response as data',
     waitLonger: 'Wait up to 30\u00a0s',
   },

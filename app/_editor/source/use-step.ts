@@ -68,7 +68,10 @@ export function useStep(
     ...(isForSources && !kept?.range && !peers?.hasFixedRanges ? { proposedRange: range } : { range }),
     positive: kept?.positive,
   }
-  const guardForm = readGuardForm(proposedGuards, guardEdits, proposal.result?.value, isForSources ? hours : undefined)
+  // A reader’s value may be tested by a Condition at any later time, so a guessed limit applies only if the user turns it on.
+  const isAgeGuessed = proposal.optionalQuestions.some(({ choice, isAssumed }) => choice === 'publishes' && isAssumed)
+  const edits = present ? { hasRange: false, hasAge: !isAgeGuessed, ...guardEdits } : guardEdits
+  const guardForm = readGuardForm(proposedGuards, edits, proposal.result?.value, isForSources ? hours : undefined)
 
   /** A range that was typed for one value does not apply to another. A source that is confirmed again keeps its range. */
   function chooseValue(next: SourceChoices) {

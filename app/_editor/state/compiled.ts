@@ -35,4 +35,5 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
 
 export * as presets from '../catalogue/presets'
 export { plumb } from '../edit/plumbing/plumb'
+export { withoutTestedRanges } from '../source/list/without-tested-ranges'
 export { compilesIdentically } from './compiles-identically'

@@ -1,7 +1,9 @@
 import { loadCode } from '../../_ui/load-code'
-import type { Compiled, compileGraph, plumb, presets } from './compiled'
+import type { Compiled, compileGraph, plumb, presets, withoutTestedRanges } from './compiled'
 
-let loaded: { compileGraph: typeof compileGraph; plumb: typeof plumb; presets: typeof presets } | undefined
+let loaded:
+  | { compileGraph: typeof compileGraph; plumb: typeof plumb; presets: typeof presets; withoutTestedRanges: typeof withoutTestedRanges }
+  | undefined
 
 /** Returns the compiler, if it has loaded. An empty canvas does not need it, so it loads together with the first brick definitions. */
 export const loadedCompiler = (): typeof compileGraph | undefined => loaded?.compileGraph
@@ -11,6 +13,9 @@ export const loadedPresets = (): typeof presets | undefined => loaded?.presets
 
 /** Returns the editor’s plumbing, which loads with the compiler. */
 export const loadedPlumbing = (): typeof plumb | undefined => loaded?.plumb
+
+/** Returns the edit that drops proposed ranges before a Condition, if it has loaded. */
+export const loadedRangeRule = (): typeof withoutTestedRanges | undefined => loaded?.withoutTestedRanges
 
 export async function loadCompiler(): Promise<void> {
   loaded ??= await loadCode(() => import('./compiled'))

@@ -10,7 +10,7 @@ import { compilesIdentically } from './compiles-identically'
 import { initialDryRunState } from './dry-run'
 import type { EditorState, EditorStore } from './editor-state'
 import { endUndoStep, type History, record, redo, startHistory, undo } from './history'
-import { EMPTY_COMPILED, loadedCompiler, loadedPlumbing } from './lazy-compiler'
+import { EMPTY_COMPILED, loadedCompiler, loadedPlumbing, loadedRangeRule } from './lazy-compiler'
 import { makePlumber } from './plumber'
 import { reconcile } from './reconcile'
 import { wireKey } from './wire-key'
@@ -106,7 +106,7 @@ export function makeStore(
         if (readOnly) return
         const { history } = get()
         const { graph: edited, selection } = typeof edit === 'function' ? edit(history.present) : edit
-        const next = reconcile(history.present, edited)
+        const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
         if (next) show(record(history, next, now(), merge), selection)
         plumber.noteEdit(history.present, merge)
       },

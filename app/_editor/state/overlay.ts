@@ -2,6 +2,7 @@ import type { Point } from '@/app/_graph/geometry'
 import type { Graph, Wire } from '@/engine/core'
 import type { DraftSource } from '../draft/source'
 import type { KeepSecretFix } from '../edit/keep-secret'
+import type { FieldDrop, ResponseField } from '../response/response-field'
 
 /** A saved version by its number, or the current graph. */
 export type VersionRef = number | 'now'
@@ -22,6 +23,8 @@ export type Overlay =
   | { kind: 'keep-secret'; fix: KeepSecretFix }
   /** `entry` is a position in the list of a Sources brick. One past the end adds a source. */
   | { kind: 'source'; node: string; entry?: number | undefined; refused?: true }
+  /** The question that a field of a response raises before it can become a value. */
+  | { kind: 'field'; field: ResponseField; drop?: FieldDrop | undefined }
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }
   | { kind: 'custom-save' }

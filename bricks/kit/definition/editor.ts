@@ -11,6 +11,16 @@ export interface BrickRow {
   unlessDefault?: string
 }
 
+/** Where a source’s document comes from, and which outputs have it. */
+export interface DocumentHints {
+  /** `request`: the brick requests the document from the URL in `setting`. `sample`: that setting holds an example of it. */
+  origin: 'request' | 'sample'
+  setting: string
+  /** The outputs with the parsed and the unparsed document. */
+  json: string
+  text?: string
+}
+
 /** How the editor shows, finds and wires a brick. Nothing here affects a run. */
 export interface EditorHints<Config> {
   /** The line under the title on the canvas. */
@@ -23,6 +33,8 @@ export interface EditorHints<Config> {
   describeMissing?(config: Config): string
   /** The trigger that the editor adds for this brick, if it cannot work on a schedule. */
   requiredTrigger?(config: Config): { brick: string; config?: Readonly<Record<string, z.core.util.JSONType>> }
+  /** For a source whose output is a document: the inspector shows it below a setting, and a click on one of its fields makes a value. */
+  document?: DocumentHints
   /** Says which outputs to wire to the next brick, if they are not the first ones. */
   autoWireHints?: AutoWireHints
 }

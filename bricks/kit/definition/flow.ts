@@ -1,4 +1,5 @@
 import type { PortValues } from '../types/values'
+import type { ValueTest } from './comparison'
 import type { GateSpec } from './gate'
 import type { HoldSpec } from './hold'
 
@@ -31,6 +32,10 @@ export interface FlowTraits<Config> {
   passesValue?(config: Config): boolean
   /** Set if the brick may replace a `value` that is outside its limits. A feed’s chart shows the sources without those limits. */
   limitsValue?: true
+  /** For bricks with a range: the ranges that their `value` output stays within. An empty end is no limit. */
+  valueRanges?(config: Config): readonly { min: string; max: string }[]
+  /** For bricks that branch on a value: what they test. No range before them should refuse the values that they wait for. */
+  testsValue?(config: Config, wiredInputs: readonly string[]): ValueTest
   /** Set if the brick’s explanation only says what running it cost. A run’s reason leaves that out. */
   explainsCost?: true
   /** Set if the brick passes its `value` input on unless the source’s timestamp is too old. A backtest cannot replay that check. */

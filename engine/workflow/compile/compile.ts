@@ -9,6 +9,7 @@ import { checkDisabledWrites, findAfterWrites } from './after-write'
 import { assemble } from './assemble'
 import { checkAccounts } from './checks/check-accounts'
 import { withAnswerChecks } from './checks/check-answers'
+import { checkAwaitedValues } from './checks/check-awaited-values'
 import { checkCallOrder } from './checks/check-call-order'
 import { checkChance } from './checks/check-chance'
 import { checkBeacons } from './checks/check-chance-beacon'
@@ -193,6 +194,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkAccounts(resolved, invalidNodeIds),
     ...validNodes.flatMap((one) => one.brick.settle?.checkFilters?.(one, nodesBefore(one, validNodes)) ?? []),
     ...checkStoppedReference(resolved),
+    ...checkAwaitedValues(resolved),
     ...checkUntrackedWrites(resolved, original.meta.targets),
     ...checkOptionalValues(validNodes, loops.of),
     ...checkUnverified(resolved, invalidNodeIds),

@@ -4,6 +4,7 @@ import { INPUT_VALUES } from '../graph/input-values'
 import { detachSetting } from '../graph/parameters/edit-parameters'
 import { syncParameters } from '../graph/parameters/sync-parameters'
 import { type AddBrick, type ConfirmedSource, drawSource, READERS } from './draw-sources'
+import { textTypeSetting } from './field/field-reader'
 import { consumersOf, downstreamOf, findReader, type ReaderInGraph } from './find-reader'
 
 const COLUMN_WIDTH = 280
@@ -38,7 +39,9 @@ export function confirmReader(graph: Graph, id: string, source: ConfirmedSource,
   if (isShared && source.request.url !== undefined && source.request.url !== fetch.node.config.url)
     notes.push(`Other bricks also use the response of “${fetch.node.id}”, and now get that of the new URL. Check them.`)
   const detached = detachParameters(graph, id, notes)
-  const replaced = replaceReader(detached, reader, source, { confirmed: source.confirmed }, newestVersion)
+  const readsSameField = reader.confirmed?.value.path === source.confirmed.value.path
+  const settings = { confirmed: source.confirmed, ...(readsSameField && textTypeSetting(source, reader.node.config.textAs)) }
+  const replaced = replaceReader(detached, reader, source, settings, newestVersion)
   const edited = addMissing(fitMaxAge(fitList(replaced, reader, source, notes), id, source, notes), reader, source, newestVersion, notes)
   return { graph: syncParameters(detached, edited), notes }
 }

@@ -53,6 +53,8 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
   omitsZoneField?: boolean
   /** Proposes no JSON inside texts, date in a title, newest entry, length of periods or current row, which the first readers lack. */
   isForFirstReaders?: boolean
+  /** Proposes no range, and a max age only if the response’s rows show how often the source publishes. */
+  omitsGuesses?: boolean
 }
 
 /**

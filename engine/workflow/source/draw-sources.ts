@@ -34,11 +34,16 @@ export const READERS = {
 
 /** Adds the bricks of one source: the request, the reader, and its guards. Returns the guarded value, and the reader’s id. */
 export function drawSource(add: AddBrick, run: PortRef, source: ConfirmedSource): { value: PortRef; reader: string } {
-  const { format, confirmed, combine = 'sum', guards } = source
   const { expect: _, ...request } = source.request
-  const { brick, input, output } = READERS[format]
-  const response = add('http-fetch', format === 'json' ? request : { ...request, expect: 'text' }, { run })
-  const reader = add(brick, { confirmed: withoutAnnounced(confirmed) }, { [input]: response.port(output) })
+  const response = add('http-fetch', source.format === 'json' ? request : { ...request, expect: 'text' }, { run })
+  return drawReader(add, response.port(READERS[source.format].output), source)
+}
+
+/** Adds the reader of a response, and its guards. Returns the guarded value, and the reader’s id. */
+export function drawReader(add: AddBrick, response: PortRef, source: Omit<ConfirmedSource, 'request'>): { value: PortRef; reader: string } {
+  const { format, confirmed, combine = 'sum', guards } = source
+  const { brick, input } = READERS[format]
+  const reader = add(brick, { confirmed: withoutAnnounced(confirmed) }, { [input]: response })
   let value = reader.port('value')
   if (confirmed.rows?.take === 'all') {
     // The reader has dealt with the marks for missing values, so List must not guess at others.

@@ -9,6 +9,7 @@ export { type ProposalOptions, proposeSource, type SourceProposal } from './conf
 export {
   type AddBrick,
   type ConfirmedSource,
+  drawReader,
   drawSource,
   READERS,
 } from './draw-sources'
@@ -18,6 +19,8 @@ export { describeInverse, describeOutlier, inverseOf, type NamedValue } from './
 export { heldRangeOf, insertJumpLimit } from './entries/proposed-hold'
 export { canProposeRange, confirmedSettings, placeLoosenedRange, placeProposedRange, storeSource } from './entries/proposed-range'
 export { MAX_RESPONSE_BYTES, withRoomFor } from './entries/size-limit'
+export { findFieldReader, nameOfField, textTypeSetting } from './field/field-reader'
+export { type FieldProposal, proposeField } from './field/propose-field'
 export { downstreamOf, findReader, type ReaderInGraph } from './find-reader'
 export { type OpenResponse, openResponse } from './open-response'
 export { type ListChoices, listChoicesSchema } from './pay-list/choices'

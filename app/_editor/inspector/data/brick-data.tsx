@@ -18,6 +18,8 @@ import { staleReason } from '../../dry-run/stale-reason'
 import { judgementLabel } from '../../dry-run/view'
 import { mockOutputs } from '../../edit/mock-outputs'
 import { pinValues } from '../../edit/pins'
+import { documentTextOf } from '../../response/document-text'
+import { useFieldPicking } from '../../response/use-field-picking'
 import { useEditor, useEditorStore } from '../../state/context'
 import { dataTexts as texts } from '../../texts/data'
 import { pinTexts } from '../../texts/pin'
@@ -94,7 +96,21 @@ export function BrickData({
   const typeOf = (port: string) => (side === 'in' ? receivedTypes(brick, types.inputs) : types.outputs)[port] ?? 'json'
   const hasAny = result !== undefined || pins !== undefined || Object.keys(inputs).length > 0
 
+  const hints = brick?.editor?.document
+  const isSource = brick?.kind === 'observe' || brick?.kind === 'trigger'
+  // Only a real response to the current settings shows what a run will get.
+  const isRealOutput = side === 'out' && fresh && !pins && run.state === 'done' && !run.sample
+  const fieldPicking = useFieldPicking(
+    ({ port, path }) => {
+      const documentPorts = hints?.json === port ? hints : { json: port }
+      return { node: node.id, ports: documentPorts, location: path, text: documentTextOf(shown, documentPorts) ?? '' }
+    },
+    ({ port }) => isSource && isRealOutput && typeOf(port) === 'json',
+  )
   const picking: Picking = {
+    ...fieldPicking,
+    // The response is shown below the URL.
+    isCollapsed: side === 'out' && hints?.origin === 'request' && !pins,
     picked: picked?.valueLocation,
     pick: (valueLocation, value) => {
       setPicked({ valueLocation, value })

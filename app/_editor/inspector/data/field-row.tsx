@@ -15,9 +15,15 @@ import { memberType } from './guess-type'
 export interface Picking {
   picked: ValueLocation | undefined
   pick: (valueLocation: ValueLocation, value: unknown) => void
+  /** Returns what makes a field a value on the canvas, if that is possible. It replaces `pick` for a row without children. */
+  valueActionsAt?: (valueLocation: ValueLocation) => { make: () => void; startDrag: () => void; endDrag: () => void } | undefined
+  /** Whether a port’s row starts collapsed. */
+  isCollapsed?: boolean
 }
 
 const PAGE_SIZE = 50
+const MAX_OPEN_DEPTH = 4
+const MAX_OPEN_SIZE = 20
 
 /** Shows a value as rows of names and values. Objects and lists expand. A row can be clicked or dragged to insert it into a field. */
 export function FieldRows({
@@ -36,6 +42,26 @@ export function FieldRows({
   return <Row valueLocation={valueLocation} value={value} type={type} depth={0} picking={picking} label={title} />
 }
 
+/** Shows the fields of a document, without a row for the document itself. */
+export function FieldList({ valueLocation, value, picking }: { valueLocation: ValueLocation; value: unknown; picking: Picking }) {
+  if (typeof value === 'object' && value !== null)
+    return (
+      <Children valueLocation={valueLocation} value={value} type="json" size={Object.keys(value).length} depth={-1} picking={picking} />
+    )
+  return (
+    <ul>
+      <Row
+        valueLocation={valueLocation}
+        value={value}
+        type={memberType('json', '', value)}
+        depth={0}
+        picking={picking}
+        label={dataTexts.valueWord}
+      />
+    </ul>
+  )
+}
+
 function Row({
   valueLocation,
   value,
@@ -52,7 +78,10 @@ function Row({
   label: ReactNode
 }) {
   const size = typeof value === 'object' && value !== null ? Object.keys(value).length : 0
-  const [open, setOpen] = useState(depth === 0 || (depth === 1 && size <= 8))
+  const isPort = valueLocation.path.length === 0
+  const [open, setOpen] = useState(isPort ? !picking.isCollapsed : startsOpen(valueLocation, size))
+  const isLeaf = typeof value !== 'object' || value === null
+  const valueActions = isLeaf ? picking.valueActionsAt?.(valueLocation) : undefined
   const prefix = useFormEnvironment().ss58Prefix
   const { picked } = picking
   const isPicked =
@@ -80,9 +109,14 @@ function Row({
           type="button"
           draggable
           aria-pressed={isPicked}
-          title={dataTexts.dragHint}
-          onDragStart={(event) => setDragData(event, valueLocation)}
+          title={valueActions ? dataTexts.valueHint : dataTexts.dragHint}
+          onDragStart={(event) => {
+            setDragData(event, valueLocation)
+            valueActions?.startDrag()
+          }}
+          onDragEnd={valueActions?.endDrag}
           onClick={() => {
+            if (valueActions) return valueActions.make()
             // A click expands a collapsed row. It collapses an expanded row only if that row is already selected.
             if (size > 0) setOpen(!open || !isPicked)
             picking.pick(valueLocation, value)
@@ -95,7 +129,7 @@ function Row({
             title={ss58Of(value, type, prefix) ?? (typeof value === 'string' ? value.slice(0, 400) : undefined)}
             className={cx('figures ml-auto min-w-0 truncate pl-3', size > 0 ? 'text-2xs text-ink-3' : 'max-w-40 text-ink-2')}
           >
-            {depth === 0 && size > 0
+            {isPort && size > 0
               ? type
               : formatPortValue(shorten(value), type, { prefix, name: String(valueLocation.path.at(-1) ?? valueLocation.port) })}
           </span>
@@ -157,6 +191,12 @@ function Children({
       )}
     </ul>
   )
+}
+
+/** Small branches near the top are open, but of a list’s items only the first. */
+function startsOpen({ path }: ValueLocation, size: number): boolean {
+  const isLaterItem = path.some((key) => typeof key === 'number' && key > 0)
+  return path.length <= MAX_OPEN_DEPTH && size <= MAX_OPEN_SIZE && !isLaterItem
 }
 
 /** Returns a value’s display name: its port and path, joined by dots. */

@@ -1,5 +1,5 @@
 'use client'
-import { ClipboardCopy, Copy, CornerUpLeft } from 'lucide-react'
+import { ClipboardCopy, Copy } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { toast } from '@/app/_ui/overlays/toast'
@@ -22,10 +22,9 @@ export function useTarget() {
   )
 }
 
-/** The actions for the selected row. They are the keyboard alternative to clicking and dragging. */
+/** Copies the path or the value of the selected row. */
 export function PickedBar({ valueLocation, value }: { valueLocation: ValueLocation; value: unknown }) {
   const store = useEditorStore()
-  const target = useTarget()
   async function copy(text: string, what: string) {
     try {
       await navigator.clipboard.writeText(text)
@@ -41,14 +40,6 @@ export function PickedBar({ valueLocation, value }: { valueLocation: ValueLocati
       <span className="figures w-full truncate text-2xs text-ink-3" title={nameOf(valueLocation)}>
         {valueLocation.port} {pathText(valueLocation.path)}
       </span>
-      <Button
-        size="sm"
-        icon={<CornerUpLeft size={12} aria-hidden="true" />}
-        disabledReason={target ? undefined : dataTexts.useNowhere}
-        onClick={() => target?.take(valueLocation)}
-      >
-        {dataTexts.use(target?.title ?? '…')}
-      </Button>
       <Button
         size="sm"
         variant="ghost"

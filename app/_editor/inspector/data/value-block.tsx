@@ -109,12 +109,13 @@ function DataTable({
                 const path = [...valueLocation.path, ...(key === '' ? [] : [key]), ...(records ? [column] : [])]
                 const cellType =
                   key === '' ? type : records ? memberType(memberType(type, key, {}), column, cell) : memberType(type, key, cell)
+                const valueActions = typeof cell === 'object' ? undefined : picking.valueActionsAt?.({ ...valueLocation, path })
                 return (
                   <td key={column} className="h-6 p-0 last:text-right">
                     <button
                       type="button"
-                      title={dataTexts.dragHint}
-                      onClick={() => picking.pick({ ...valueLocation, path }, cell)}
+                      title={valueActions ? dataTexts.valueHint : dataTexts.dragHint}
+                      onClick={valueActions?.make ?? (() => picking.pick({ ...valueLocation, path }, cell))}
                       className="figures h-6 max-w-36 truncate rounded-2 px-2 hover:bg-hover pointer-coarse:h-11"
                     >
                       {cell === undefined

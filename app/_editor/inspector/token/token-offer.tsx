@@ -3,6 +3,7 @@ import { skipToken, useQuery } from '@tanstack/react-query'
 import { type Brick, readSettings } from '@/bricks/kit'
 import type { GraphNode } from '@/engine/core'
 import { queryClient } from '../../../_client/query-client'
+import { useIsTyping } from '../../../_ui/use-is-typing'
 import { useEditor } from '../../state/context'
 import { FixButtons } from '../fix-buttons'
 import { useFormEnvironment } from '../form-environment'
@@ -14,12 +15,13 @@ export function TokenOffer({ node, brick }: { node: GraphNode; brick: Brick }) {
   const { inputs, diagnostics } = useFormEnvironment()
   const target = useEditor((state) => state.history.present.meta.targets[node.id]?.[0])
   const readOnly = useEditor((state) => state.readOnly)
+  const isTyping = useIsTyping()
   const { chain, contract } = (brick.settle ? target : readSettings(brick, node.config).data) ?? {}
   const contractRef = typeof chain === 'string' && typeof contract === 'string' && /^0x[0-9a-f]{40}$/i.test(contract) && { chain, contract }
   const { data: token } = useQuery(
     {
       queryKey: ['token', contractRef],
-      queryFn: contractRef && !readOnly ? ({ signal }) => readToken(contractRef, signal) : skipToken,
+      queryFn: contractRef && !readOnly && !isTyping ? ({ signal }) => readToken(contractRef, signal) : skipToken,
       staleTime: 60_000,
     },
     queryClient,

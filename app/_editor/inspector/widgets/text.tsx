@@ -1,5 +1,5 @@
 'use client'
-import { useRef, useState } from 'react'
+import { type ReactNode, type RefObject, useRef, useState } from 'react'
 import { Combo, type ComboOption } from '@/app/_ui/controls/combo'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { secretReference } from '@/bricks/kit'
@@ -65,13 +65,22 @@ function TimeZoneWidget(props: WidgetProps) {
   )
 }
 
+/** What the URL of a source has besides its text: the ways to send its request. */
+interface UrlRequest {
+  input: RefObject<HTMLInputElement | null>
+  help: string | undefined
+  button: ReactNode
+  onEnter: () => void
+}
+
 /** Edits a URL. A secret’s name can be inserted at the caret. */
-export function UrlWidget(props: WidgetProps) {
+export function UrlWidget({ request, ...props }: WidgetProps & { request?: UrlRequest }) {
   const { field, node, onChange } = props
-  const input = useRef<HTMLInputElement>(null)
+  const ownInput = useRef<HTMLInputElement>(null)
+  const input = request?.input ?? ownInput
   const text = textOf(shownValue(props))
   return (
-    <WidgetFrame props={props}>
+    <WidgetFrame props={props} help={request?.help}>
       <div className="flex items-center gap-1">
         <TextInput
           ref={input}
@@ -80,7 +89,14 @@ export function UrlWidget(props: WidgetProps) {
           value={text}
           placeholder={field.schema.placeholder}
           onChange={(event) => onChange(event.target.value)}
+          onKeyDown={(event) => {
+            const isPlainEnter = event.key === 'Enter' && !event.ctrlKey && !event.metaKey && !event.nativeEvent.isComposing
+            if (!request || !isPlainEnter) return
+            event.preventDefault()
+            if (!event.repeat) request.onEnter()
+          }}
         />
+        {request?.button}
         <SecretButton
           node={node}
           onPick={(name) => {

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
+import { useIsTyping } from '@/app/_ui/use-is-typing'
 import type { AddressResult } from '@/engine/workflow/source'
 import { type AddressTarget, type Answers, answersOf, chainOf } from './choose-candidates'
 import { addressTexts as texts } from './texts'
@@ -16,7 +17,7 @@ interface Probed {
 
 const ADDRESS = /^0x[0-9a-f]{40}$/i
 
-/** Looks up the text of the URL field while it is an address. The lookup starts as soon as the address is whole and its chain is known. */
+/** Looks up the text of the URL field while it is an address. The lookup starts once the address is entered and its chain is known. */
 export function useAddress(text: string, target: AddressTarget | undefined) {
   const address = text.trim()
   const isActive = target !== undefined && /^0x/i.test(address)
@@ -30,7 +31,11 @@ export function useAddress(text: string, target: AddressTarget | undefined) {
   const [attempt, setAttempt] = useState({ count: 0, address: '' })
   const [last, setLast] = useState<Probed>()
   const isWhole = ADDRESS.test(address)
-  const body = isActive && isWhole && chain && !target.isOldVersion ? { ...answers, chain, address, settings: target.settings } : undefined
+  const isUnfinished = useIsTyping() && last?.contract !== contract
+  const body =
+    isActive && isWhole && !isUnfinished && chain && !target.isOldVersion
+      ? { ...answers, chain, address, settings: target.settings }
+      : undefined
   const request = body && JSON.stringify([body, attempt.count])
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: `request` stands for the body and its contract.

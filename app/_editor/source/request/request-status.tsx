@@ -33,31 +33,45 @@ export function RequestStatus({ state }: { state: SourceRequestState }) {
     )
   if (!fetched) return null
   const url = String(fetched.request.url)
-  const action = (title: string, onClick: () => void) => (
-    <Button key={title} size="sm" onClick={onClick}>
-      {title}
-    </Button>
-  )
-  if (fetched.ok)
-    return findKeyInUrl(url) ? (
-      <Notice tone="warn" actions={action(texts.moveKey, () => load())}>
-        {texts.keyInUrl}
-      </Notice>
-    ) : null
-  const { code, message, remedy } = fetched.fault
-  const fixes = [...(fetched.fault.fixes ?? []), ...(FIXES[code] ?? [])]
+  if (!fetched.ok) return <RequestFailure request={fetched.request} fault={fetched.fault} onRetry={load} onSignIn={signInAndLoad} />
+  return findKeyInUrl(url) ? (
+    <Notice tone="warn" actions={action(texts.moveKey, () => load())}>
+      {texts.keyInUrl}
+    </Notice>
+  ) : null
+}
+
+const action = (title: string, onClick: () => void) => (
+  <Button key={title} size="sm" onClick={onClick}>
+    {title}
+  </Button>
+)
+
+/** Says why a request failed, and what to do. `onRetry` gets the settings of the fix that the user has chosen. */
+export function RequestFailure({
+  request,
+  fault: { code, message, remedy, fixes: own = [] },
+  onRetry,
+  onSignIn,
+}: {
+  request: SourceRequest
+  fault: FaultData
+  onRetry: (settings: SourceRequest) => void
+  onSignIn: () => void
+}) {
+  const fixes = [...own, ...(FIXES[code] ?? [])]
   return (
     <Notice
       tone="bad"
       title={texts.failed}
       actions={[
-        ...fixes.map(({ title, settings }) => action(title, () => load(settings))),
-        code === 'secret_missing' && action(texts.signIn, signInAndLoad),
+        ...fixes.map(({ title, settings }) => action(title, () => onRetry(settings))),
+        code === 'secret_missing' && action(texts.signIn, onSignIn),
       ]}
     >
       <p>{message}</p>
       {fixes.length === 0 && (
-        <p className="text-ink-2">{code === 'http_refused_address' ? texts.allowHost(refusedHosts(fetched.request, message)) : remedy}</p>
+        <p className="text-ink-2">{code === 'http_refused_address' ? texts.allowHost(refusedHosts(request, message)) : remedy}</p>
       )}
     </Notice>
   )

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { type Problem, toProblem } from '@/app/_client/api'
 import { restoreKept, useAnswerKey, useKeep } from '@/app/_client/reload/use-kept-state'
-import { type Fetched, fetchResponse, type SourceRequest } from './fetch-response'
+import { type Fetched, fetchResponse, mayChangeData, type SourceRequest } from './fetch-response'
 import { checkFields, fieldsOf, type RequestFields, settingsOf, withoutFields, withUrl } from './request-fields'
 import { findKeyInUrl, openSession, type StoredKey, storeKeys } from './store-key'
 
@@ -26,7 +26,7 @@ interface KeptRequest {
   sent?: SourceRequest | undefined
 }
 
-/** Holds the request form and its response. A request that has a URL is sent at once, unless its `response` is already known. */
+/** Holds the request form and its response. A request that has a URL is sent at once, unless its `response` is known or it may change data. */
 export function useSourceRequest(given: SourceRequest, response?: string, fetchVersion?: number) {
   const answerKey = useAnswerKey('request')
   const [kept] = useState(() => restoreKept<KeptRequest>(answerKey))
@@ -36,7 +36,10 @@ export function useSourceRequest(given: SourceRequest, response?: string, fetchV
     ...(kept?.url !== undefined && { url: kept.url }),
   }))
   const wasUnsent = kept !== undefined && kept.sent === undefined
-  const [first] = useState(() => ({ request: initial, sendsAtOnce: response === undefined && !wasUnsent && !checkFields(fields) }))
+  const [first] = useState(() => ({
+    request: initial,
+    sendsAtOnce: response === undefined && !wasUnsent && !checkFields(fields) && !mayChangeData(initial),
+  }))
   const [fetched, setFetched] = useState<Fetched | undefined>(
     response === undefined ? undefined : { request: initial, ok: true, text: response },
   )

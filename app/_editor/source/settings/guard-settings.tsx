@@ -11,7 +11,7 @@ import { GuardHours } from './guard-hours'
 const texts = sourceTexts.guards
 const UNITS = (['s', 'min', 'h', 'd'] as const).map((value) => ({ value, label: texts.units[value] }))
 
-/** The guards that are added after the source. Age and range are on by default. */
+/** The guards that are added after the source. */
 export function GuardSettings({ form, onEdit }: { form: GuardForm; onEdit: (edits: GuardEdits) => void }) {
   const { age, range, hours, hasAge, hasRange, ageError, rangeError, rangeWarning } = form
   if (!age && !range && !hours) return null

@@ -75,6 +75,12 @@ export const trustCodes: CodeGroup = {
         'The workflow has a Jump limit or Only once brick, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the second write to a workflow of its own, or wire it after the Jump limit or Only once brick.',
     },
+    range_hides_event: {
+      title: 'A range refuses what a branch waits for',
+      cause:
+        'A Condition or Switch waits for a value that is outside the range of a brick before it. That brick refuses, holds or clamps such a value, so the branch is not taken when the event happens.',
+      remedy: 'Widen the range so that it includes the values that you wait for, or remove it.',
+    },
     stopped_value_stored: {
       title: 'A stopped value becomes the next reference',
       cause:

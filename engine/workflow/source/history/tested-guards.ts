@@ -18,7 +18,7 @@ const STALE_AFTER_MS = 7 * 86_400_000
 export function proposeTestedGuards(
   { confirmed, amount, time }: { confirmed: Confirmed; amount: string | undefined; time: string | null },
   { points, refusals }: History,
-  { openingHours, ...given }: Omit<AgeContext, 'hours'> & Pick<Guards, 'openingHours'>,
+  { openingHours, omitsGuesses, ...given }: Omit<AgeContext, 'hours'> & Pick<Guards, 'openingHours'> & { omitsGuesses?: boolean },
   { doubts, optionalQuestions }: Findings & { optionalQuestions: OptionalQuestion[] },
 ): { guards: Guards; tested: string | undefined } {
   const parsed = openingHours ? tryOpeningHours(openingHours) : undefined
@@ -53,13 +53,14 @@ export function proposeTestedGuards(
   // One refusal may be an outage or a faulty row.
   const failsLater = (guards: Guards) => replay(points.slice(older.length - 1), guards).length > 1
   const guards: Guards = {}
-  if (amount !== undefined) {
+  if (amount !== undefined && !omitsGuesses) {
     const isErratic = lastKnown !== undefined && failsLater({ range: proposeRange(lastKnown.amount, confirmed, { points: older }) })
     guards.range = proposeRange(amount, confirmed, { points, isErratic })
     if (amount === '0' && points.every((point) => point.amount === '0'))
       doubts.push('The response shows only the value 0, so the range is a guess. Set it to the values that you expect.')
   }
-  if (age && timestamp && time !== null) {
+  const skipsAge = omitsGuesses && (age?.question !== undefined || (timestamp && isInFuture(timestamp, nowMs)))
+  if (age && timestamp && time !== null && !skipsAge) {
     const olderMs = ageFrom(older)?.maxAgeMs ?? 0
     const shortfallMs = failsLater({ maxAgeMs: olderMs }) && age.isMeasured ? Math.max(0, age.maxAgeMs - olderMs) : 0
     guards.maxAgeMs = Math.min(age.maxAgeMs + shortfallMs, 3650 * 86_400_000)

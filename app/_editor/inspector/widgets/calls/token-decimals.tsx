@@ -1,6 +1,7 @@
 'use client'
 import { skipToken, useQuery } from '@tanstack/react-query'
 import { queryClient } from '@/app/_client/query-client'
+import { useIsTyping } from '@/app/_ui/use-is-typing'
 import { readToken } from '../../token/read-token'
 import { callTexts as texts } from './texts'
 
@@ -13,11 +14,12 @@ interface TokenDecimalsProps {
 
 /** Reads a token’s `decimals()`, and offers the result if the setting differs. */
 export function TokenDecimals({ chain, contract, decimals, onChange }: TokenDecimalsProps) {
+  const isTyping = useIsTyping()
   const contractRef = /^0x[0-9a-f]{40}$/i.test(contract) && { chain, contract }
   const { data: token } = useQuery(
     {
       queryKey: ['token', contractRef],
-      queryFn: contractRef ? ({ signal }) => readToken(contractRef, signal) : skipToken,
+      queryFn: contractRef && !isTyping ? ({ signal }) => readToken(contractRef, signal) : skipToken,
       staleTime: 60_000,
     },
     queryClient,

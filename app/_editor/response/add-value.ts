@@ -1,0 +1,63 @@
+import type { TextType } from '@/bricks/json-select/typed-value'
+import { truncate } from '@/bricks/kit'
+import { type Catalogue, findBrick, type Graph, MAX_BRICK_NAME_LENGTH, NOT_IN_BRICK_NAME, newestBrick, type PortRef } from '@/engine/core'
+import { type AddBrick, type ConfirmedSource, drawReader, nameOfField, textTypeSetting, withRoomFor } from '@/engine/workflow/source'
+import type { Point } from '../../_graph/geometry'
+import { setConfig } from '../edit/config'
+import { placeBeside } from '../edit/layout/place-next'
+import { addNode, connect } from '../edit/nodes'
+import { withSample } from '../source/samples'
+import type { ResponseField } from './response-field'
+
+/** How a field is read. */
+export interface FieldReading {
+  source: Omit<ConfirmedSource, 'request'>
+  textAs: TextType | undefined
+}
+
+const NOT_IN_NAME = new RegExp(`[${NOT_IN_BRICK_NAME}\\s]+`, 'g')
+
+/** Adds the reader of a field and its guards, beside the source or at `position`. The reader is named after the field. */
+export function addValue(
+  before: Graph,
+  catalogue: Catalogue,
+  field: ResponseField,
+  { source, textAs }: FieldReading,
+  position?: Point,
+): { graph: Graph; value: PortRef; name: string } {
+  let graph = fitRequest(before, catalogue, field, source.format)
+  let last = field.node
+  const add: AddBrick = (id, config, inputs) => {
+    const brick = newestBrick(catalogue, id)
+    if (!brick) throw new Error(`The catalogue has no brick “${id}”.`)
+    const isReader = last === field.node
+    const at = (isReader && position) || placeBeside(graph, catalogue, last, brick)
+    const settings = { ...config, ...(isReader && textTypeSetting(source, textAs)) }
+    const added = addNode(graph, { id, version: brick.version }, at, settings)
+    graph = Object.entries(inputs).reduce((now, [port, from]) => connect(now, from, { node: added.id, port }).graph, added.graph)
+    last = added.id
+    return { id: added.id, port: (port) => ({ node: added.id, port }) }
+  }
+  const { json, text = json } = field.ports
+  const { value, reader } = drawReader(add, { node: field.node, port: source.format === 'json' ? json : text }, source)
+  const name = truncate(nameOfField(source.confirmed).replace(NOT_IN_NAME, ' ').trim(), MAX_BRICK_NAME_LENGTH - 1) || 'value'
+  const nodes = graph.nodes.map((node) => (node.id === reader ? { ...node, name } : node))
+  return { graph: withSample({ ...graph, nodes }, reader, field.text), value, name }
+}
+
+/** Gives a brick that requests its document the format and the size limit with which a run gets this response. */
+function fitRequest(
+  graph: Graph,
+  catalogue: Catalogue,
+  { node: id, text, ports }: ResponseField,
+  format: ConfirmedSource['format'],
+): Graph {
+  const node = graph.nodes.find((each) => each.id === id)
+  const hints = node && findBrick(catalogue, node.brick, node.version)?.editor?.document
+  if (!node || hints?.origin !== 'request') return graph
+  const { maxBytes } = withRoomFor(text, node.config)
+  const sized = maxBytes === node.config.maxBytes ? graph : setConfig(graph, id, ['maxBytes'], maxBytes).graph
+  const needsText = format !== 'json'
+  if (ports.text === undefined || needsText === (node.config.expect === 'text')) return sized
+  return setConfig(sized, id, ['expect'], needsText ? 'text' : undefined).graph
+}

@@ -1,0 +1,20 @@
+import type { Point } from '@/app/_graph/geometry'
+
+/** A field of the document that a brick outputs. */
+export interface ResponseField {
+  node: string
+  /** The outputs with the parsed and the unparsed document. */
+  ports: { json: string; text?: string | undefined }
+  /** The whole document. */
+  text: string
+  location: readonly (string | number)[]
+}
+
+/** Where on the canvas a field was dropped, and the brick whose card is there. */
+export interface FieldDrop {
+  at: Point
+  brick: string | undefined
+}
+
+/** The field that is being dragged. A response is too large for the data of a drag event. */
+export const draggedField: { current: ResponseField | undefined } = { current: undefined }
