@@ -2,6 +2,7 @@ import { defineBrick } from '../kit'
 import { checkCondition } from './check'
 import { conditionConfig, OPERATORS, takesRight } from './config'
 import { decide } from './decide'
+import { describeDecision } from './describe-decision'
 import { conditionFlow } from './flow'
 import { valueTestOf } from './value-test'
 
@@ -40,6 +41,7 @@ export const condition = defineBrick({
   check: ({ config, inputs }) => checkCondition(config, inputs),
   summaryPhrase: ({ operator, right }) => `if it ${OPERATORS[operator].words}${takesRight(operator) ? ` ${right}` : ''}`,
   editor: {
+    describeDecision,
     searchPresets: [
       { terms: ['greater or equal', 'greater than or equal', '>=', '≥'], settings: { operator: 'gte' } },
       { terms: ['less or equal', 'less than or equal', '<=', '≤'], settings: { operator: 'lte' } },

@@ -39,7 +39,9 @@ const states: readonly { name: string; go: (page: Page) => Promise<unknown>; sho
     name: 'a dry run with faulty workers',
     go: async (page) => {
       await after('Control+Enter')(page)
+      await page.getByRole('button', { name: 'Per worker', exact: true }).click()
       await page.getByText('Accepted').first().waitFor()
+      await page.getByRole('button', { name: 'Faults', exact: true }).click()
       await page.getByRole('slider', { name: 'Wrong value' }).focus()
       await page.keyboard.press('ArrowRight')
       await page.keyboard.press('ArrowRight')

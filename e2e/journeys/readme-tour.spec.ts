@@ -146,6 +146,8 @@ test('the README’s tour works word for word, from a template to verified evide
   })
 
   await test.step('7. two faulty workers are tolerated, and three are not', async () => {
+    await page.getByRole('button', { name: label('Faults'), exact: true }).click()
+    await page.getByRole('button', { name: 'Per worker', exact: true }).click()
     const slider = page.getByRole('slider', { name: label('Wrong value'), exact: true })
     await slider.press('ArrowRight')
     await slider.press('ArrowRight')

@@ -71,7 +71,7 @@ test('offline, a template says so once and runs with sample data', async ({ page
   await expect(page.getByRole('list', { name: 'Sources that failed' }).getByRole('listitem')).toHaveText([
     /^DNS lookup failed: .* and 3 more$/,
   ])
-  await expect(page.getByRole('tab', { name: /^Problems/ })).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('button', { name: 'Per worker', exact: true })).toBeInViewport({ ratio: 1 })
   const inspector = page.getByRole('complementary', { name: 'Settings' })
   await expect(inspector.getByRole('heading', { name: 'Price oracle' })).toBeVisible()
   await expect(inspector.getByRole('region', { name: 'Failed in this run' })).toBeInViewport()
@@ -82,7 +82,7 @@ test('offline, a template says so once and runs with sample data', async ({ page
   await expect(page.getByText('Sample data. 7 of 7 agree')).toBeVisible()
   await expect(page.getByRole('note')).toContainText('does not count as a dry run for deploying')
 
-  await inspector.getByRole('button', { name: 'Faults and seed' }).click()
+  await page.getByRole('button', { name: 'Faults', exact: true }).click()
   await page.getByRole('slider', { name: 'Crash' }).press('ArrowRight')
   await expect(page.getByText('Sample data. 6 of 7 agree')).toBeVisible()
 

@@ -8,7 +8,6 @@ import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { useEditor } from '../state/context'
 import { cardTexts } from '../texts/cards'
 import { CardsLayer } from './cards-layer'
-import { DryRunResultLayer } from './dry-run-result-layer'
 import { CanvasElementsProvider, useCanvasElements } from './elements-context'
 import { MIN_ZOOM } from './fit-viewport'
 import type { WireEdge } from './flow-elements'
@@ -23,6 +22,7 @@ import { Overview } from './overview/overview'
 import { useIsLargeGraph, useIsZoomedOut } from './overview/use-overview'
 import { useOverviewEvents } from './overview/use-overview-events'
 import { SelectionBar } from './selection-bar'
+import { showsMinimap } from './shows-minimap'
 import { useCanvasEvents } from './use-canvas-events'
 import { ConnectionLine } from './wires/connection-line'
 import { SpliceHint } from './wires/splice-hint'
@@ -129,9 +129,7 @@ const Layers = memo(function Layers({
   settled: boolean
   onPainted: (painted: true) => void
 }) {
-  const hasFewBricks = useEditor((state) => state.history.present.nodes.length <= 3)
-  const hasDryRun = useEditor((state) => state.dry.run.state !== 'none')
-  const minimap = useEditor((state) => state.minimap)
+  const minimap = useEditor(showsMinimap)
   return (
     <>
       {overview ? (
@@ -144,14 +142,13 @@ const Layers = memo(function Layers({
       )}
       <LabelsLayer />
       <CardsLayer />
-      <DryRunResultLayer />
       <SpliceHint />
       <WiringHint />
       <SelectionBar />
       <Panel position="bottom-left" className="max-md:hidden">
         <ZoomBar />
       </Panel>
-      {minimap && !hasFewBricks && !hasDryRun && <Minimap />}
+      {minimap && <Minimap />}
     </>
   )
 })

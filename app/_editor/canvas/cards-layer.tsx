@@ -33,10 +33,9 @@ export function CardsLayer() {
   const n = useEditor((state) => state.dry.n)
   // A user who follows the guide already knows that the workflow is incomplete.
   const isGuideOpen = useEditor((state) => state.guide !== undefined)
-  const hasDryRun = useEditor((state) => state.dry.run.state !== 'none')
   const nameChain = useChainName()
   const sentences = useMemo(() => summariseGraph(graph, catalogue, compiled, n, nameChain), [graph, catalogue, compiled, n, nameChain])
-  if (graph.nodes.length === 0 || hasDryRun) return null
+  if (graph.nodes.length === 0) return null
   const left = Math.min(...zoneOutlines.map(({ box }) => box.x), ...graph.nodes.map(({ position }) => position.x)) + 12
   const bottom = Math.max(
     ...zoneOutlines.map(({ caption }) => caption.y),

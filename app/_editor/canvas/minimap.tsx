@@ -5,6 +5,7 @@ import { type PointerEvent, useEffect, useMemo, useRef } from 'react'
 import { type Box, boundsOf, type Point } from '@/app/_graph/geometry'
 import { cardTexts } from '../texts/cards'
 import { useCanvasElements } from './elements-context'
+import { brickBox } from './fit-viewport'
 import type { BrickNode } from './flow-elements'
 import type { View } from './overview/commands'
 import { canvasPaletteOf } from './overview/paint'
@@ -37,7 +38,7 @@ export function Minimap() {
   const panelRef = useRef<HTMLDivElement>(null)
   const frameRef = useRef<HTMLDivElement>(null)
   const drag = useRef<(Point & { scale: number }) | undefined>(undefined)
-  const bricks = useMemo(() => boundsOf(nodes.map(boxOf)), [nodes])
+  const bricks = useMemo(() => boundsOf(nodes.map(brickBox)), [nodes])
   // Painting the bricks is debounced. Panning only moves the picture and its frame.
   // biome-ignore lint/correctness/useExhaustiveDependencies: another theme has other colours
   useEffect(() => {
@@ -110,12 +111,6 @@ export function Minimap() {
   )
 }
 
-const boxOf = ({ position, data: { brickLayout } }: BrickNode): Box => ({
-  ...position,
-  width: brickLayout.width,
-  height: brickLayout.height,
-})
-
 /** Positions an element of the minimap at a box in canvas coordinates. */
 function positionElement(element: HTMLElement | null, { x, y, width, height }: Box, scale: number): void {
   if (!element) return
@@ -136,7 +131,7 @@ function paintBricks(canvas: HTMLCanvasElement, nodes: readonly BrickNode[], bri
     ctx.beginPath()
     for (const node of nodes) {
       if ((node.selected === true) !== selected) continue
-      const { x, y, width, height } = boxOf(node)
+      const { x, y, width, height } = brickBox(node)
       if (scale > 0.03) ctx.roundRect(x, y, width, height, 8)
       else ctx.rect(x, y, width, height)
     }

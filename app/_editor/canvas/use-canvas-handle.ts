@@ -1,36 +1,19 @@
 'use client'
-import { getNodesBounds, getViewportForBounds, useReactFlow, type Viewport } from '@xyflow/react'
-import { type RefObject, useCallback, useEffect, useState } from 'react'
-import { flushSync } from 'react-dom'
-import type { Point } from '@/app/_graph/geometry'
+import { getNodesBounds, getViewportForBounds, useReactFlow, useStore, useStoreApi } from '@xyflow/react'
+import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
+import type { Box, Point } from '@/app/_graph/geometry'
 import { expandGraph, outermostId } from '@/engine/core'
 import { editGroup, groupOf } from '../edit/groups'
 import { boxesOf } from '../edit/layout/group-frame'
 import { useEditorStore } from '../state/context'
 import type { CanvasElements } from './elements-context'
-import { fitViewport, MIN_ZOOM } from './fit-viewport'
-import { type BrickNode, LARGE_GRAPH_BRICKS, OVERVIEW_ZOOM } from './flow-elements'
+import { brickBox, fitViewport, MIN_ZOOM } from './fit-viewport'
+import { LARGE_GRAPH_BRICKS, OVERVIEW_ZOOM } from './flow-elements'
 import { focusBrick, focusPane, topCanvas, userInputCount, viewportAnimationMs } from './focus-brick'
+import { isInView, keepInView, panToShow } from './keep-in-view'
 import { nextBrickPopoverPosition, wirePopoverPosition } from './popover-positions'
+import { uncoveredAreaOf } from './uncovered-area'
 import { createZoomTarget } from './zoom-target'
-
-const MARGIN = 24
-
-/** Where to centre the view so that a brick is seen; undefined when all of it already is. */
-function centreOn(
-  { position, data: { brickLayout } }: BrickNode,
-  view: Viewport,
-  frame: { width: number; height: number },
-): Point | undefined {
-  const left = position.x * view.zoom + view.x
-  const top = position.y * view.zoom + view.y
-  const isFullyVisible =
-    left >= MARGIN &&
-    top >= MARGIN &&
-    left + brickLayout.width * view.zoom <= frame.width - MARGIN &&
-    top + brickLayout.height * view.zoom <= frame.height - MARGIN
-  return isFullyVisible ? undefined : { x: position.x + brickLayout.width / 2, y: position.y + brickLayout.height / 2 }
-}
 
 /** How long one step of the zoom takes. */
 const STEP_MS = 120
@@ -39,44 +22,56 @@ const STEP_MS = 120
 export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly: boolean): void {
   const store = useEditorStore()
   const flow = useReactFlow()
+  const flowStore = useStoreApi()
   const [zoomTarget] = useState(() => createZoomTarget())
 
   const toCanvasId = useCallback((id: string) => outermostId(expandGraph(store.getState().history.present), id), [store])
 
+  // The area in which bricks were visible when the view or a panel last changed.
+  const areaRef = useRef<Box>(undefined)
+  const measureArea = useCallback(() => {
+    const canvas = flowStore.getState().domNode
+    areaRef.current = canvas ? uncoveredAreaOf(canvas) : undefined
+    return areaRef.current
+  }, [flowStore])
+
   const fitTo = useCallback(
-    (ids?: readonly string[], { duration = 0, isOpening = false } = {}) => {
+    (ids?: readonly string[], options: { staysReadable?: boolean; anchorId?: string | undefined } = {}) => {
       zoomTarget.cancel()
-      const frame = topCanvas()?.getBoundingClientRect()
+      const area = measureArea()
       const { zoneOutlines, nodes, groups, notes } = elementsRef.current
+      if (!area) return
       if (ids) {
         // React Flow has no brick nodes in the overview, so the bounds come from the canvas elements.
         const wanted = new Set(ids.map(toCanvasId))
         const bounds = getNodesBounds([...groups, ...notes, ...nodes].filter(({ id }) => wanted.has(id)))
         const minZoom = nodes.length > LARGE_GRAPH_BRICKS ? MIN_ZOOM.large : MIN_ZOOM.small
-        if (frame)
-          void flow.setViewport(getViewportForBounds(bounds, frame.width, frame.height, minZoom, 1, 0.2), {
-            duration: viewportAnimationMs(),
-          })
-        return
-      }
-      if (!frame || nodes.length === 0) return
-      const { dry } = store.getState()
-      const guide = document.querySelector('[data-guide]')?.getBoundingClientRect()
-      void flow.setViewport(
-        fitViewport({
-          zoneOutlines,
-          nodes,
-          parts: [...groups, ...notes],
-          frame,
-          run: dry.run,
-          guide: guide ? guide.bottom - frame.top : 0,
-          isOpening,
-        }),
-        { duration },
-      )
+        const { x, y, zoom } = getViewportForBounds(bounds, area.width, area.height, minZoom, 1, 0.2)
+        void flow.setViewport({ x: x + area.x, y: y + area.y, zoom }, { duration: viewportAnimationMs() })
+      } else if (nodes.length > 0)
+        void flow.setViewport(fitViewport({ zoneOutlines, nodes, parts: [...groups, ...notes], area, ...options }))
     },
-    [flow, store, elementsRef, toCanvasId, zoomTarget],
+    [flow, measureArea, elementsRef, toCanvasId, zoomTarget],
   )
+
+  const uncover = useCallback(() => {
+    const areaBefore = areaRef.current
+    const area = measureArea()
+    if (!areaBefore || !area || area.width <= 0 || area.height <= 0) return
+    const view = flow.getViewport()
+    const wereVisible = elementsRef.current.nodes.filter((node) => isInView(brickBox(node), view, areaBefore))
+    const selected = wereVisible.find((node) => node.selected)
+    const next = keepInView(wereVisible.map(brickBox), selected && brickBox(selected), view, area)
+    if (next) void flow.setViewport(next)
+  }, [flow, measureArea, elementsRef])
+
+  const canvasElement = useStore((state) => state.domNode)
+  useEffect(() => {
+    if (!canvasElement) return
+    const observer = new ResizeObserver(uncover)
+    observer.observe(canvasElement)
+    return () => observer.disconnect()
+  }, [canvasElement, uncover])
 
   const reveal = useCallback(
     (id: string) => {
@@ -90,13 +85,13 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
       // A brick that was added just now is drawn in the next frame.
       requestAnimationFrame(() => {
         const node = elementsRef.current.nodes.find((one) => one.id === id)
-        const frame = topCanvas()?.getBoundingClientRect()
+        const area = measureArea()
         const view = flow.getViewport()
-        const centre = node && frame && centreOn(node, view, frame)
-        if (centre) void flow.setCenter(centre.x, centre.y, { zoom: view.zoom, duration: viewportAnimationMs() })
+        if (node && area && !isInView(brickBox(node), view, area))
+          void flow.setViewport(panToShow(brickBox(node), view, area), { duration: viewportAnimationMs() })
       })
     },
-    [flow, store, elementsRef, readOnly],
+    [flow, store, measureArea, elementsRef, readOnly],
   )
 
   useEffect(() => {
@@ -104,20 +99,16 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
       canvas: {
         open: () => {
           // A preview is there to be reviewed, so it shows the whole workflow.
-          fitTo(undefined, { isOpening: !readOnly })
+          fitTo(undefined, { staysReadable: !readOnly })
           const zoom = zoomTarget.open(flow.getZoom())
           if (zoom !== undefined) void flow.zoomTo(zoom)
         },
         fit: (ids) => fitTo(ids),
-        fitAfter(change) {
-          const before = canvasOrigin()
-          flushSync(change)
-          const after = canvasOrigin()
-          const { x, y, zoom } = flow.getViewport()
-          // Panels open and close instantly. This offset keeps the graph at its screen position, where the animation starts.
-          void flow.setViewport({ x: x + before.x - after.x, y: y + before.y - after.y, zoom })
-          fitTo(undefined, { duration: viewportAnimationMs() })
+        fitReadably() {
+          const [anchorId] = store.getState().selection
+          fitTo(undefined, { staysReadable: true, anchorId })
         },
+        uncover,
         zoomBy: (factor) => void flow.zoomTo(zoomTarget.by(factor, flow.getZoom(), STEP_MS), { duration: STEP_MS }),
         middle: () => middleOf(flow),
         zoomTo: (zoom) => void flow.zoomTo(zoomTarget.to(zoom, viewportAnimationMs()), { duration: viewportAnimationMs() }),
@@ -140,12 +131,7 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
       },
     })
     return () => store.getState().set({ canvas: undefined })
-  }, [flow, fitTo, reveal, store, elementsRef, zoomTarget, toCanvasId, readOnly])
-}
-
-const canvasOrigin = (): Point => {
-  const { left: x = 0, top: y = 0 } = topCanvas()?.getBoundingClientRect() ?? {}
-  return { x, y }
+  }, [flow, fitTo, uncover, reveal, store, elementsRef, zoomTarget, toCanvasId, readOnly])
 }
 
 function middleOf(flow: ReturnType<typeof useReactFlow>): Point {

@@ -55,7 +55,6 @@ export const endDryRun = defineCommand({
       dry: { ...state.dry, run: { state: 'none' }, seenBy: undefined },
       aside: 'brick',
       panel: undefined,
-      palette: 'open',
     })
   },
 })

@@ -1,4 +1,5 @@
 import { loadCode } from '../../_ui/load-code'
+import { showsMinimap } from '../canvas/shows-minimap'
 import { moveParts } from '../edit/layout/move-parts'
 import { groupIdOf, noteIdOf } from '../edit/parts'
 import { describeBrickInGraph } from '../find/describe-brick'
@@ -174,8 +175,9 @@ export const toggleMinimap = defineCommand({
   keys: 'M',
   menus: ['canvas'],
   run: ({ state }) => {
-    state.set({ minimap: !state.minimap })
-    state.announce(state.minimap ? editorTexts.minimap.hidden : editorTexts.minimap.shown)
+    const wasShown = showsMinimap(state)
+    state.set({ minimap: !wasShown })
+    state.announce(wasShown ? editorTexts.minimap.hidden : editorTexts.minimap.shown)
   },
 })
 

@@ -1,13 +1,15 @@
 'use client'
-import { CirclePause, Play, Square, StepForward, X } from 'lucide-react'
+import { CirclePause, Play, SlidersHorizontal, Square, StepForward, X } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { WorkerSquare } from '@/app/_graph/marks/worker-squares'
 import { describeWorker } from '@/app/_graph/marks/workers'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Kbd } from '@/app/_ui/controls/kbd'
+import { ErrorState } from '@/app/_ui/layout/error-state'
 import { cx } from '../../_ui/cx'
 import { formatCount } from '../../_ui/format'
+import { useCanvasCover } from '../canvas/use-canvas-cover'
 import * as dryRunCommands from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
 import { useStepName } from '../show/step-names'
@@ -17,19 +19,25 @@ import { editorTexts } from '../texts'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { DemoDataLabel } from './demo-data-label'
 import { PastButton } from './past/past-button'
+import { RunResult } from './result/run-result'
 import { useRerunOnFaults } from './use-rerun-on-faults'
 import { marksOf } from './view'
 
-/** The bar above the canvas during a dry run: whose values are shown, the run’s progress, and its controls. */
+/** The bar above the canvas during a dry run: its result or progress, whose values are shown, and its controls. */
 export function DryRunBar() {
   const texts = dryRunPanelTexts
   const state = useEditor((state) => state.dry.run.state)
   const recording = useEditor((state) => state.dry.recording)
   const runCommand = useRun()
+  const coverRef = useCanvasCover()
   useRerunOnFaults()
   if (state === 'none' && !recording) return null
   return (
-    <div className="pointer-events-none absolute inset-x-3 top-2 z-brick flex flex-col items-start gap-1.5">
+    <div
+      ref={coverRef}
+      data-covers-canvas
+      className="pointer-events-none absolute inset-x-3 top-2 z-brick flex flex-col items-start gap-1.5"
+    >
       {recording && (
         <p className="pointer-events-auto flex max-w-full items-center gap-2 rounded-3 border border-line bg-warn-soft py-1 pr-1 pl-3 text-xs">
           <span className="min-w-0">{(recording.copy ? texts.recordingOfCopy : texts.recording)(formatCount(recording.number))}</span>
@@ -38,7 +46,7 @@ export function DryRunBar() {
           </Button>
         </p>
       )}
-      {state !== 'none' && <Toolbar />}
+      {state !== 'none' && <ResultCard />}
       {!recording && <TriggerInput />}
     </div>
   )
@@ -61,6 +69,51 @@ function TriggerInput() {
   )
 }
 
+function ResultCard() {
+  const texts = dryRunPanelTexts
+  const store = useEditorStore()
+  const run = useEditor((state) => state.dry.run)
+  const showsFaults = useEditor((state) => state.aside === 'faults')
+  const runCommand = useRun()
+  // The previous result stays while the next run is in progress, so that the bar keeps its size and a field its focus.
+  const shown = run.state === 'running' ? run.before : run
+  return (
+    <section aria-label={texts.result} className="pointer-events-auto w-full rounded-3 border border-line bg-raised shadow-2">
+      <div aria-live="polite" className="max-h-48 overflow-y-auto border-line border-b px-3 py-2 empty:hidden">
+        {shown?.state === 'done' && <RunResult run={shown} />}
+        {shown?.state === 'failed' && (
+          <ErrorState
+            isBare
+            title={texts.failed}
+            what={shown.message}
+            remedy={shown.remedy}
+            code={shown.code}
+            onRetry={() => runCommand(dryRunCommands.dryRun)}
+          />
+        )}
+      </div>
+      <div className="flex items-center justify-end gap-1 p-1">
+        {run.state !== 'failed' && <Toolbar />}
+        <Button
+          size="sm"
+          aria-expanded={showsFaults}
+          className="shrink-0 max-md:hidden"
+          icon={<SlidersHorizontal size={12} aria-hidden="true" />}
+          onClick={() => store.getState().set({ aside: showsFaults ? 'brick' : 'faults' })}
+        >
+          {texts.faults}
+        </Button>
+        <IconButton
+          size="sm"
+          label={editorTexts.top.leave}
+          icon={<X size={14} aria-hidden="true" />}
+          onClick={() => runCommand(dryRunCommands.endDryRun)}
+        />
+      </div>
+    </section>
+  )
+}
+
 function Toolbar() {
   const texts = dryRunPanelTexts
   const store = useEditorStore()
@@ -72,21 +125,12 @@ function Toolbar() {
     set({ dry: { ...dry, seenBy: worker } })
   }
   return (
-    <div
-      role="toolbar"
-      aria-label={texts.seenBy}
-      className="pointer-events-auto flex max-w-full items-center gap-1 overflow-x-auto rounded-3 border border-line bg-raised py-1 pr-1 pl-2 text-xs shadow-2"
-    >
-      {run.state !== 'failed' && (
-        <>
-          <DemoDataLabel />
-          <span className="mx-1 shrink-0 text-ink-3">{texts.seenBy}</span>
-          <WorkerToggle chosen={seenBy === undefined} onChoose={() => choose(undefined)}>
-            {texts.all(result?.committee.n ?? n)}
-          </WorkerToggle>
-        </>
-      )}
-      {run.state === 'failed' && <span className="shrink-0 px-1 text-ink-2">{texts.failed}</span>}
+    <div role="toolbar" aria-label={texts.seenBy} className="flex min-w-0 flex-1 flex-wrap items-center gap-x-0.5 gap-y-1 pl-1 text-xs">
+      <DemoDataLabel />
+      <span className="mx-1 shrink-0 text-ink-3">{texts.seenBy}</span>
+      <WorkerToggle chosen={seenBy === undefined} onChoose={() => choose(undefined)}>
+        {texts.all(result?.committee.n ?? n)}
+      </WorkerToggle>
       {result &&
         run.state === 'done' &&
         marksOf(result).map((mark) => (
@@ -115,12 +159,6 @@ function Toolbar() {
         </>
       )}
       {run.state === 'done' && run.pause && <Paused pause={run.pause} />}
-      <IconButton
-        size="sm"
-        label={editorTexts.top.leave}
-        icon={<X size={14} aria-hidden="true" />}
-        onClick={() => runCommand(dryRunCommands.endDryRun)}
-      />
     </div>
   )
 }
@@ -164,7 +202,7 @@ function WorkerToggle({
       title={title}
       onClick={onChoose}
       className={cx(
-        'flex h-6 shrink-0 items-center gap-1.5 rounded-2 px-2 hover:bg-hover pointer-coarse:h-11',
+        'flex h-6 shrink-0 items-center gap-1.5 rounded-2 px-1.5 hover:bg-hover pointer-coarse:h-11',
         chosen && 'bg-press font-medium',
       )}
     >

@@ -1,12 +1,10 @@
 'use client'
-import { useState } from 'react'
 import { markTexts } from '@/app/_graph/marks/texts'
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { planWorkers } from '@/app/_graph/marks/workers'
 import { Button } from '@/app/_ui/controls/button'
 import { Slider } from '@/app/_ui/controls/slider'
 import { SimulatedBadge } from '@/app/_ui/display/badge'
-import { Fold } from '@/app/_ui/layout/fold'
 import { type FaultKind, quorumOf } from '@/engine/core'
 import { useEditor, useEditorStore } from '../state/context'
 import type { DryRunState } from '../state/dry-run'
@@ -20,24 +18,8 @@ import { marksOf } from './view'
 const KINDS = ['crash', 'lag', 'lie', 'collude', 'equivocate'] as const satisfies readonly FaultKind[]
 const TONES = { crash: 'warn', lag: 'warn', lie: 'bad', collude: 'bad', equivocate: 'bad' } as const
 
-/** A payment’s dry run is about its payments, so its workers and faults start folded, unless a fault is set. */
-export function FaultPanel() {
-  const pays = useEditor((state) => state.compiled.ready?.compiled?.settlements.some(({ account }) => account) ?? false)
-  const hasFaults = useEditor(({ dry }) => KINDS.some((kind) => dry.faults[kind]) || Object.keys(dry.sources).length > 0)
-  // Only the first render decides, so that the controls do not fold while they are used.
-  const [isFolded] = useState(pays && !hasFaults)
-  if (!isFolded) return <FaultSettings />
-  return (
-    <Fold title={dryRunPanelTexts.workersAndFaults} className="px-4 pt-3">
-      <div className="-mx-4">
-        <FaultSettings />
-      </div>
-    </Fold>
-  )
-}
-
 /** The settings of the next dry run: injected worker and source faults, the committee size and the seed. */
-function FaultSettings() {
+export function FaultPanel() {
   const texts = dryRunPanelTexts
   const store = useEditorStore()
   const dry = useEditor((state) => state.dry)

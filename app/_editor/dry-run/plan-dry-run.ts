@@ -1,12 +1,15 @@
+import type { TriedValue } from '../state/dry-run'
 import type { PlanSteps } from './plan-order'
 import { downstreamOf, nextAfter, untilPause, upstreamOf } from './plan-order'
 
 /**
  * How much of the graph a dry run executes: everything, the next brick, up to the next pause, up to a brick, or a brick and all after it.
  * `all` uses live sources and `sample` uses sample data. `repeat` and the partial runs use the same data as the result that is shown.
+ * `try` runs everything with some values replaced.
  */
 export type DryRunScope =
   | { kind: 'all' | 'sample' | 'repeat' }
+  | { kind: 'try'; trial: readonly TriedValue[] }
   | { kind: 'step' }
   | { kind: 'continue' }
   | { kind: 'to'; node: string }
@@ -21,6 +24,12 @@ export interface DryRunPlan {
 /** Whether a run uses sample data. Partial runs follow the previous run, so sample values are never reused in a live run. */
 export const usesSample = ({ kind }: DryRunScope, before: { sample?: true } | undefined): boolean =>
   kind === 'sample' || (kind !== 'all' && before?.sample === true)
+
+/** The values that a run tries. A run from the start returns to real data, unless it repeats the one that is shown. */
+export function triedValuesFor(scope: DryRunScope, before: readonly TriedValue[] = []): readonly TriedValue[] {
+  if (scope.kind === 'try') return scope.trial
+  return scope.kind === 'all' || scope.kind === 'sample' || scope.kind === 'to' ? [] : before
+}
 
 /**
  * Plans a dry run. `ran` are the steps whose last results are still valid, and `pauses` are the breakpoints. `idsOf` returns the steps of a
@@ -40,6 +49,8 @@ export function planDryRun(
     case 'sample':
     case 'repeat':
       return { kept: none, wanted: untilPause(steps, none, pauses) }
+    case 'try':
+      return { kept: none, wanted: all }
     case 'step': {
       const next = nextAfter(steps, ran)
       // If every step has run, stepping starts again at the first.

@@ -3,15 +3,17 @@ import { toProblem } from '../../_client/api'
 import { showLoadError } from '../../_ui/load-code'
 import { loadMissingBricks } from '../catalogue/load-bricks'
 import { removeNodes } from '../edit/nodes'
-import type { CompletedDryRun, DryRun, DryRunState } from '../state/dry-run'
+import type { CompletedDryRun, DryRun, DryRunState, TriedValue } from '../state/dry-run'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { failingBrick } from './failing-brick'
 import { mockedSteps } from './mocked'
 import { findChainTrigger, pinPastInput } from './past/chosen'
-import { type DryRunPlan, type DryRunScope, planDryRun, usesSample } from './plan-dry-run'
+import { type DryRunPlan, type DryRunScope, planDryRun, triedValuesFor, usesSample } from './plan-dry-run'
 import { leafStepsOf, nextAfter, type PlanSteps, upstreamOf } from './plan-order'
 import { addAnswers, addStepEvents } from './progress'
+import { runFactsOf } from './result/run-facts'
+import { testedValuesOf, trialOf, triedOutputs } from './result/tested-values'
 import { joinResults, reusableOutputs, stillValidSteps } from './reuse-results'
 import { runInThread, type StepEvent } from './run-in-thread'
 
@@ -25,7 +27,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       () => runDry(store, scope),
       () => showLoadError(() => void runDry(store, scope)),
     )
-  const { history, dry, compiled, selection, set, announce } = store.getState()
+  const { history, dry, catalogue, compiled, selection, set, announce } = store.getState()
   const { ready } = compiled
   if (dry.run.state === 'running' || !ready) return
   const texts = editorTexts.dry.said
@@ -42,6 +44,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
   const dryRunPlan = planDryRun(scope, steps, ran, dry.pauses, idsOf)
   if (scope.kind === 'to' && dryRunPlan.wanted.size === 0) return
   const sample = usesSample(scope, before)
+  const tried = triedValuesFor(scope, before?.trial?.values).filter(({ node }) => steps.some(({ id }) => id === node))
   const sampleFlag = sample ? ({ sample } as const) : {}
   const stop = new AbortController()
   abortControllers.set(store, stop)
@@ -49,20 +52,24 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
   set({ dry: { ...dry, run: { state: 'running', startedAtMs, graph, progress: {}, answers: new Map(), before, ...sampleFlag } } })
   announce(texts.started)
   try {
-    const runContext = { store, graph: partial?.graph ?? graph, steps, dry, stop, sample }
+    const runContext = { store, graph: partial?.graph ?? graph, steps, dry, stop, sample, tried }
     const result = await runPlan(runContext, dryRunPlan, dryRunPlan.kept.size > 0 ? before : undefined)
     if (stop.signal.aborted) return
     const next = nextAfter(steps, dryRunPlan.wanted)
     const atMs = Date.now()
     const reused = before?.mocked?.filter((id) => dryRunPlan.kept.has(id)) ?? []
+    const testedBefore = before ? (before.trial?.tested ?? testedValuesOf(runFactsOf(before, catalogue))) : []
+    const trial = trialOf(tried, testedBefore, runFactsOf({ compiled: ready.compiled, result }, catalogue))
     show({
       state: 'done',
       result,
+      compiled: ready.compiled,
+      ...(trial && { trial }),
       graph,
       ...(partial && { partial }),
       seed: dry.seed,
       injected: { faults: dry.faults, sources: dry.sources },
-      mocked: mockedSteps(graph, steps, dry.inputs, reused),
+      mocked: mockedSteps(graph, steps, dry.inputs, [...reused, ...tried.map(({ node }) => node)]),
       ...sampleFlag,
       atMs,
       tookMs: atMs - startedAtMs,
@@ -86,7 +93,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
     const hasSelectedWorker = run.state === 'done' && run.result.observations.some(({ worker }) => worker === state.dry.seenBy)
     // The inspector is not taken from a user who has selected or edited something during the run.
     const isUntouched = state.selection === selection && state.history.present === graph
-    const failed = run.state === 'done' && isUntouched ? failingBrick(run, state.catalogue) : undefined
+    const failed = run.state === 'done' && isUntouched && !run.trial ? failingBrick(run, state.catalogue) : undefined
     if (failed !== undefined) {
       state.select([failed])
       state.set({ aside: 'brick' })
@@ -111,6 +118,7 @@ interface RunContext {
   dry: DryRunState
   stop: AbortController
   sample: boolean
+  tried: readonly TriedValue[]
 }
 
 /**
@@ -133,7 +141,7 @@ async function runPlan(runContext: RunContext, dryRunPlan: DryRunPlan, before: C
 }
 
 function runPart(
-  { store, graph, dry, stop, sample }: RunContext,
+  { store, graph, dry, stop, sample, tried }: RunContext,
   until: string | undefined,
   before: DryRunResult | undefined,
   kept: ReadonlySet<string>,
@@ -142,6 +150,7 @@ function runPart(
   const given: DryRunOverrides = {
     ...pinPastInput(findChainTrigger(graph, store.getState().catalogue), dry.past),
     ...(Object.keys(inputs).length > 0 ? { inputs } : {}),
+    ...(tried.length > 0 ? { tried: triedOutputs(tried) } : {}),
     ...(before && kept.size > 0 ? { kept: reusableOutputs(before, kept) } : {}),
   }
   return runInThread(

@@ -21,9 +21,16 @@ const STATES: Record<Observation['judged'], WorkerState> = {
 export const wasJudged = ({ stoppedAt, judgements }: Pick<DryRunResult, 'stoppedAt' | 'judgements'>): boolean =>
   stoppedAt === undefined || Object.keys(judgements).length > 0
 
+/** Whether a worker ran all its bricks, and has no value only because the workflow agrees on none. */
+export const hadNothingToAgreeOn = ({ ok, agreed }: DryRunResult, { judged, traces }: Observation): boolean =>
+  ok && judged === 'abstained' && Object.keys(agreed).length === 0 && Object.values(traces).every(({ state }) => state !== 'fault')
+
 /** Returns the label for how a worker was judged, or “Not evaluated yet” if the run stopped before the agreement. */
-export const judgementLabel = (result: DryRunResult, judged: Observation['judged']): string =>
-  judged === 'inlier' && !wasJudged(result) ? editorTexts.dry.notJudged : editorTexts.dry.judged[judged]
+export function judgementLabel(result: DryRunResult, one: Observation): string {
+  const texts = editorTexts.dry
+  if (hadNothingToAgreeOn(result, one)) return texts.nothingToAgreeOn
+  return one.judged === 'inlier' && !wasJudged(result) ? texts.notJudged : texts.judged[one.judged]
+}
 
 /** A worker’s deviation from the agreed value at the first agree brick, as a signed percentage; undefined if it cannot be computed. */
 export function deviationOf({ offPercent }: Observation): string | undefined {
@@ -36,10 +43,11 @@ export function marksOf(result: DryRunResult): WorkerMark[] {
   const judged = wasJudged(result)
   return result.observations.map((one) => {
     const deviation = deviationOf(one)
+    const isOnlyHeard = (one.judged === 'inlier' && !judged) || hadNothingToAgreeOn(result, one)
     return {
       id: one.worker,
       name: one.city,
-      state: one.judged === 'inlier' && !judged ? 'heard' : STATES[one.judged],
+      state: isOnlyHeard ? 'heard' : STATES[one.judged],
       ...(one.judged === 'outlier' && deviation !== undefined ? { detail: formatSignedPercent(deviation) } : {}),
     }
   })

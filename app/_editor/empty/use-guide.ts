@@ -43,7 +43,7 @@ export function useGuide(): (choice: Pick<GuideChoice, 'bricks'>, apply: Apply) 
           state.set({ guide: state.guide ?? new Set(), aside: 'brick' })
           state.add(edit)
           state.announce(announcement)
-          requestAnimationFrame(() => store.getState().canvas?.fit())
+          requestAnimationFrame(() => store.getState().canvas?.fitReadably())
         },
       ),
     [store],

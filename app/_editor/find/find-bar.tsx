@@ -92,7 +92,7 @@ function OpenBar({ find: { query, ids, current } }: { find: Find }) {
     event.stopPropagation()
   }
   return (
-    <search aria-label={texts.label} className="absolute inset-x-3 top-2 z-panel mx-auto w-auto max-w-120">
+    <search aria-label={texts.label} data-covers-canvas className="absolute inset-x-3 top-2 z-panel mx-auto w-auto max-w-120">
       <div className="flex items-center gap-1 rounded-3 border border-line bg-raised py-1 pr-1 pl-3 shadow-2">
         <Search size={14} aria-hidden="true" className="shrink-0 text-ink-3" />
         <input

@@ -65,7 +65,7 @@ export function BrickPanel() {
         <WorkflowPanel />
       )}
       {hasRun && (
-        <div className="mt-auto border-line border-t p-3">
+        <div className="mt-auto border-line border-t p-3 md:hidden">
           <Button size="sm" variant="ghost" onClick={showFaults}>
             {editorTexts.dry.back}
           </Button>

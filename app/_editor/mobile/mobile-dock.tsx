@@ -25,7 +25,7 @@ export function MobileDock({ showsFailure }: { showsFailure: boolean }) {
   const search = useRef<HTMLInputElement>(null)
   const selected = useEditor((state) => state.selection.size === 1)
   const dry = useEditor((state) => state.dry.run.state)
-  const faults = useEditor((state) => state.aside === 'faults' && state.dry.run.state !== 'none')
+  const faults = useEditor((state) => state.dry.run.state !== 'none')
   // After a successful dry run, its button shrinks to an icon to make room for Deploy.
   const passed = useEditor(isReady)
   const store = useEditorStore()

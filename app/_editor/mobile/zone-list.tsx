@@ -11,22 +11,18 @@ import { lazyComponent } from '../../_ui/lazy-component'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { outcomeOf } from '../canvas/nodes/brick-outcome'
 import { CustomMark } from '../canvas/nodes/custom-mark'
-import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { DemoDataLabel } from '../dry-run/demo-data-label'
 import { failingBrick } from '../dry-run/failing-brick'
 import { staleReason } from '../dry-run/stale-reason'
-import { agreedValue, isOutdated, marksOf, outcomeSentence } from '../dry-run/view'
+import { marksOf, outcomeSentence } from '../dry-run/view'
 import { summariseGraph } from '../edit/summary'
-import { LargePortValue } from '../show/port-value'
-import { useAgreedFormat } from '../show/use-agreed-format'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
 import { formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { cardTexts } from '../texts/cards'
 import { dataTexts } from '../texts/data'
-import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
-const DryResultLine = lazyComponent(() => import('./dry-result-line').then(({ DryResultLine }) => DryResultLine), { rare: true })
+const RunResult = lazyComponent(() => import('../dry-run/result/run-result').then(({ RunResult }) => RunResult), { rare: true })
 
 const ZONE_STYLES = {
   worker: 'border-zone-head-line bg-zone-head',
@@ -39,17 +35,14 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const { run, n, seenBy } = useEditor((state) => state.dry)
-  const settingsChanged = useEditor((state) => haveSettingsChanged(state.dry))
   const brickLayouts = useBrickLayouts()
   const catalogue = useEditor((state) => state.catalogue)
   const compiled = useEditor((state) => state.compiled)
   const selection = useEditor((state) => state.selection)
   const sentences = summariseGraph(graph, catalogue, compiled, n, useChainName())
   const prefix = useSs58Prefix()
-  const format = useAgreedFormat()
   const { q } = quorumOf(n)
   const result = run.state === 'done' ? run.result : undefined
-  const agreed = result && agreedValue(result)
   const blamed = run.state === 'done' ? failingBrick(run, catalogue) : undefined
   // A trigger is drawn above the brick that it starts, and often a little to its right.
   const rank = (id: string) => (brickLayouts.get(id)?.kind === 'trigger' ? 0 : 1)
@@ -58,24 +51,10 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
     <div className="flex flex-col gap-3 p-4">
       {result && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
-          <span className="float-right ml-2">
+          <div className="mb-2 flex flex-col items-start gap-1.5 *:last:w-full">
             <DemoDataLabel />
-          </span>
-          {run.state === 'done' && result.ok && <DryResultLine run={run} />}
-          {(agreed || !result.ok) && (
-            <p className="text-ink-3 text-xs">
-              {agreed ? dryRunPanelTexts.agreedValue : dryRunPanelTexts[result.report ? 'errorAnswer' : 'refused']}
-            </p>
-          )}
-          {run.state === 'done' && (settingsChanged || isOutdated(run.graph, graph)) && (
-            <p className="text-warn text-xs italic">{dryRunPanelTexts.outdated}</p>
-          )}
-          {agreed && (
-            <p>
-              <LargePortValue value={agreed.value} {...format} />
-            </p>
-          )}
-          <p className="mb-2 text-xs">{result.ok ? outcomeSentence(result) : result.reason?.message}</p>
+            {run.state === 'done' && <RunResult run={run} />}
+          </div>
           <WorkerSquares workers={marksOf(result)} q={result.committee.q} label={outcomeSentence(result)} />
         </section>
       )}

@@ -20,7 +20,7 @@ export function DraftOverlay({ source }: { source: DraftSource }) {
   function take(draft: Graph) {
     store.getState().add((now) => addDraft(now, draft))
     close()
-    requestAnimationFrame(() => (isEmpty ? store.getState().canvas?.open() : store.getState().canvas?.fit()))
+    requestAnimationFrame(() => (isEmpty ? store.getState().canvas?.open() : store.getState().canvas?.fitReadably()))
   }
   return <DraftWindow source={source} canvas={{ isEmpty, take }} onClose={close} />
 }

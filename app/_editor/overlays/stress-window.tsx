@@ -35,7 +35,7 @@ export function StressWindow() {
         if (fix.kind !== 'add-bricks') return setApplied([...applied, fix.title])
         // The new source has no URL yet, so the graph cannot be tested until the owner has entered one.
         store.getState().set({ overlay: undefined, aside: 'brick' })
-        store.getState().canvas?.fitAfter(() => {})
+        requestAnimationFrame(() => store.getState().canvas?.fitReadably())
         toast.warn(texts.enterUrl)
       }),
     )

@@ -40,7 +40,7 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
       state.announce(editorTexts.palette.added(brick.title, joined.after))
       const since = userInputCount()
       whenCanvasReady(store, (canvas) => {
-        canvas.fit()
+        canvas.fitReadably()
         canvas.focus(id, since)
       })
     },

@@ -12,6 +12,7 @@ const OpenPanel = lazyComponent(() => import('./open-panel').then(({ OpenPanel }
   fallback: <div className="h-bottom shrink-0 border-line border-t bg-panel" />,
 })
 const CompileStatus = lazyComponent(() => import('./compile-status').then(({ CompileStatus }) => CompileStatus))
+const RunStatus = lazyComponent(() => import('./run-status').then(({ RunStatus }) => RunStatus))
 const RunNotice = lazyComponent(() => import('./run-notice').then(({ RunNotice }) => RunNotice))
 const AllowedHostsFilter = lazyComponent(() => import('./allowed-hosts-filter').then((found) => found.AllowedHostsFilter), { rare: true })
 
@@ -40,6 +41,7 @@ function Strip() {
   const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
   const errors = diagnostics.filter(({ severity }) => severity === 'error').length
   const empty = useEditor((state) => state.history.present.nodes.length === 0)
+  const Status = useEditor((state) => state.dry.run.state === 'done') ? RunStatus : CompileStatus
   const texts = editorTexts.panel
   const open = (panel: PanelTab) => store.getState().set({ panel })
   const Icon = errors > 0 ? CircleAlert : TriangleAlert
@@ -62,8 +64,8 @@ function Strip() {
           {texts[tab]}
         </Button>
       ))}
-      <span className="ml-auto flex items-center gap-4 pr-1 text-ink-2">
-        {empty ? editorTexts.empty.missing : <CompileStatus />}
+      <span className="ml-auto flex min-w-0 items-center gap-4 pr-1 text-ink-2">
+        {empty ? editorTexts.empty.missing : <Status />}
         <IconButton
           size="sm"
           side="top"

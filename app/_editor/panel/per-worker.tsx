@@ -8,7 +8,7 @@ import { cx } from '../../_ui/cx'
 import { formatSignedPercent } from '../../_ui/format'
 import { marksSoFar } from '../dry-run/progress'
 import type { WorkerAnswer } from '../dry-run/run-here'
-import { deviationOf, judgementLabel, marksOf, observedOf, shorten, wasJudged } from '../dry-run/view'
+import { deviationOf, hadNothingToAgreeOn, judgementLabel, marksOf, observedOf, shorten, wasJudged } from '../dry-run/view'
 import { useAgreedFormat } from '../show/use-agreed-format'
 import { exactNumberOf, formatElapsed, formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
@@ -61,7 +61,7 @@ export function PerWorker() {
       id: 'observed',
       head: texts.columns.observed,
       numeric: true,
-      cell: (one) => (wasJudged(result) ? <ObservedValue one={one} all={result.observations} /> : '—'),
+      cell: (one) => (wasJudged(result) && !hadNothingToAgreeOn(result, one) ? <ObservedValue one={one} all={result.observations} /> : '—'),
     },
     {
       id: 'off',
@@ -79,7 +79,7 @@ export function PerWorker() {
     {
       id: 'judged',
       head: texts.columns.judged,
-      cell: (one) => <span className={cx('whitespace-nowrap', TONES[one.judged])}>{judgementLabel(result, one.judged)}</span>,
+      cell: (one) => <span className={cx('whitespace-nowrap', TONES[one.judged])}>{judgementLabel(result, one)}</span>,
     },
   ]
   return (

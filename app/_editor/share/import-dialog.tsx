@@ -147,7 +147,7 @@ export function importGraph(state: State, { graph, warnings = [] }: Extract<Pars
   }
   if (mode === 'replace') state.commit({ graph, selection: [] })
   else state.add((now) => pasteGraph(now, graph, state.canvas?.middle()))
-  requestAnimationFrame(() => (mode === 'replace' ? state.canvas?.open() : state.canvas?.fit()))
+  requestAnimationFrame(() => (mode === 'replace' ? state.canvas?.open() : state.canvas?.fitReadably()))
   if (warnings.length === 0) toast.ok(done, { id: 'imported', text: graph.name })
   else toast.warn(lossy, { id: 'imported', text: warnings.map(({ message }) => message).join(' '), durationMs: 20_000 })
 }

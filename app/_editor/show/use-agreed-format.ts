@@ -1,16 +1,22 @@
 'use client'
 import { agreedValue } from '../dry-run/view'
 import { useEditor } from '../state/context'
+import type { CompletedDryRun } from '../state/dry-run'
 import { useSs58Prefix } from './use-chains'
 
 /** Returns what is needed to format a value of the first agree brick: its port’s name and type, and the SS58 prefix for an account. */
-export function useAgreedFormat(): { name: string | undefined; type: string | undefined; prefix: number | undefined } {
-  const run = useEditor((state) => state.dry.run)
+export function useAgreedFormat(shown?: CompletedDryRun): {
+  name: string | undefined
+  type: string | undefined
+  prefix: number | undefined
+} {
+  const run = useEditor((state) => shown ?? state.dry.run)
   const { views, result, ready } = useEditor((state) => state.compiled)
   const prefix = useSs58Prefix()
   const agreed = run.state === 'done' ? agreedValue(run.result) : undefined
   // Workers have observed values before an agreement, and also if there is none.
   const node = agreed?.node ?? ready?.compiled.plan.steps.find(({ part }) => part === 'frontier')?.id ?? ''
   const name = agreed?.port ?? 'value'
-  return { name, type: (views[node] ?? result.nodes[node])?.outputs?.[name], prefix }
+  const ranType = run.state === 'done' ? run.compiled.types[`${node}.${name}`] : undefined
+  return { name, type: ranType ?? (views[node] ?? result.nodes[node])?.outputs?.[name], prefix }
 }

@@ -1,5 +1,14 @@
-import type { PortValues, Sighting } from '@/bricks/kit'
-import { DEFAULT_COMMITTEE_SIZE, type DryRunOutcome, type FaultKind, type Graph, type Recording, type SourceFaults } from '@/engine/core'
+import type { Json, PortValues, Sighting } from '@/bricks/kit'
+import {
+  type Compiled,
+  DEFAULT_COMMITTEE_SIZE,
+  type DryRunOutcome,
+  type FaultKind,
+  type Graph,
+  type PortRef,
+  type Recording,
+  type SourceFaults,
+} from '@/engine/core'
 import type { WorkerAnswer } from '../dry-run/run-here'
 import type { Problem } from './problems'
 
@@ -35,12 +44,34 @@ export interface PartialRun {
   blocker: Problem | undefined
 }
 
+/** A value that the user tries in place of a brick’s output. `text` is what they typed. */
+export interface TriedValue extends PortRef {
+  text: string
+  value: Json
+}
+
+/** A value that a decision has tested, at the output that it first came from. A price is given by its amount. */
+export interface TestedValue extends PortRef {
+  type: string
+  value: unknown
+}
+
+/** A dry run with tried values. It belongs to the run alone, and is never stored in the graph. */
+export interface Trial {
+  values: readonly TriedValue[]
+  /** The values that can be tried. They include those of the earlier runs, whose decisions a tried value may not reach. */
+  tested: readonly TestedValue[]
+}
+
 /** A dry run whose result is on the canvas. */
 export interface CompletedDryRun {
   state: 'done'
   result: DryRunOutcome
   /** The workflow as it was when it ran. */
   graph: Graph
+  /** The compiled steps that ran. */
+  compiled: Compiled
+  trial?: Trial
   /** Present when only the ready part ran. Such a run never counts as a dry run for deploying. */
   partial?: PartialRun
   seed: string
@@ -50,7 +81,7 @@ export interface CompletedDryRun {
   pause?: Pause
   /** Present when the run used sample data instead of real sources. Such a run never counts as a dry run for deploying. */
   sample?: true
-  /** The steps that used pinned outputs or edited inputs. A run with any never counts as a dry run for deploying either. */
+  /** The steps that used pinned outputs, edited inputs or tried values. A run with any never counts as a dry run for deploying either. */
   mocked?: readonly string[]
   injected?: InjectedFaults
 }

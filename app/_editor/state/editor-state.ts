@@ -13,8 +13,10 @@ export interface CanvasHandle {
   /** Shows a newly opened workflow at a readable size, or at the zoom that the user has chosen while the canvas was mounting. */
   open: () => void
   fit: (ids?: readonly string[]) => void
-  /** Applies a change that resizes the canvas, and animates the view to fit it. */
-  fitAfter: (change: () => void) => void
+  /** Shows as much of the workflow as stays readable, and always the selected brick. */
+  fitReadably: () => void
+  /** Moves the view if a panel has come to cover bricks that were visible. */
+  uncover: () => void
   zoomBy: (factor: number) => void
   zoomTo: (zoom: number) => void
   /** The centre of the viewport, in canvas coordinates. */
@@ -61,7 +63,8 @@ export interface EditorState {
   search: string
   /** Undefined while the search bar is closed. */
   find: Find | undefined
-  minimap: boolean
+  /** The user’s choice. Without one, the workflow’s size decides. */
+  minimap: boolean | undefined
   /** The optional steps that the user skipped in the guide. Undefined while the guide is closed. */
   guide: ReadonlySet<string> | undefined
   /** The step of the tour that is shown. */

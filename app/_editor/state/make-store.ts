@@ -90,7 +90,7 @@ export function makeStore(
       palette: 'open',
       search: '',
       find: undefined,
-      minimap: true,
+      minimap: undefined,
       guide: undefined,
       tour: undefined,
       aside: 'brick',

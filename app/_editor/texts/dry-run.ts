@@ -14,6 +14,7 @@ export const dryRunTexts = {
       crashed: 'No response',
       equivocated: 'Signed twice, excluded',
     },
+    nothingToAgreeOn: 'Done',
     notJudged: 'Not evaluated yet',
     outcome: {
       agree: (got: number, n: number, needed: number) => `${got} of ${n} agree, ${needed} needed.`,

@@ -16,6 +16,7 @@ export function ErrorState({
   retryLabel = uiTexts.retry,
   retrying = false,
   action,
+  isBare = false,
   className,
 }: {
   title: ReactNode
@@ -26,10 +27,12 @@ export function ErrorState({
   retryLabel?: string
   retrying?: boolean
   action?: ReactNode
+  /** Leaves out the frame, for use inside a card. */
+  isBare?: boolean
   className?: string
 }) {
   return (
-    <div role="alert" className={cx('flex gap-3 rounded-3 border border-line bg-panel p-4', className)}>
+    <div role="alert" className={cx('flex gap-3', !isBare && 'rounded-3 border border-line bg-panel p-4', className)}>
       <CircleAlert size={18} aria-hidden="true" className="mt-px shrink-0 text-bad" />
       <div className="min-w-0 flex-1">
         <div className="flex flex-wrap items-baseline justify-between gap-x-4">

@@ -19,6 +19,14 @@ export interface DocumentHints {
   /** The outputs with the parsed and the unparsed document. */
   json: string
   text?: string
+/** What a brick that decides was given and has output in a dry run. */
+export interface Decision<Config> {
+  config: Config
+  outputs: Readonly<Record<string, unknown>>
+  /** Formats the value at an input. Returns undefined if none has arrived there. */
+  showInput(port: string): string | undefined
+  /** Formats a typed text as a value of an input’s type. */
+  showTyped(port: string, text: string): string
 }
 
 /** How the editor shows, finds and wires a brick. Nothing here affects a run. */
@@ -35,6 +43,8 @@ export interface EditorHints<Config> {
   requiredTrigger?(config: Config): { brick: string; config?: Readonly<Record<string, z.core.util.JSONType>> }
   /** For a source whose output is a document: the inspector shows it below a setting, and a click on one of its fields makes a value. */
   document?: DocumentHints
+  /** Says what the brick found in a dry run, as a clause such as “12.4 is not above 50”. By default, its explanation is shown. */
+  describeDecision?(decision: Decision<Config>): string
   /** Says which outputs to wire to the next brick, if they are not the first ones. */
   autoWireHints?: AutoWireHints
 }

@@ -21,6 +21,8 @@ export interface DryRunOverrides {
   pins?: Readonly<Record<string, PortValues>>
   /** Brick → the inputs that the user edited. The others come from their wires. */
   inputs?: Readonly<Record<string, PortValues>>
+  /** Brick → values that replace some of its outputs after it has run. The value for a price is its amount. */
+  tried?: Readonly<Record<string, PortValues>>
   /** Member’s address → brick → its outputs in the previous dry run. These bricks are not run again. */
   kept?: Readonly<Record<string, Readonly<Record<string, PortValues>>>>
 }

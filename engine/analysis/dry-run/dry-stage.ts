@@ -48,9 +48,9 @@ export function stageOf({ bundle, given, kept, only, worker, onStep }: StageInpu
     outputs.set(step.id, found)
     reasons.set(step.id, pinned ? PINNED : REUSED_REASON)
   }
-  const overrides = { outputs, inputs: given.inputs, ...(only ? { only } : {}) }
+  const overrides = { outputs, inputs: given.inputs, tried: given.tried, ...(only ? { only } : {}) }
   const requestingNodes = new WeakMap<HttpRequest, string>()
-  const hasNoOverrides = outputs.size === 0 && given.inputs.size === 0 && !only
+  const hasNoOverrides = outputs.size === 0 && given.inputs.size === 0 && given.tried.size === 0 && !only
   const recordReason = (reason: string) => (request: HttpRequest) => {
     const node = requestingNodes.get(request)
     if (node !== undefined) reasons.set(node, reason)

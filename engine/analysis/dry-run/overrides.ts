@@ -12,6 +12,7 @@ export interface CheckedOverrides {
   trigger?: Value
   pins: Map<string, PortValues>
   inputs: Map<string, PortValues>
+  tried: Map<string, PortValues>
   /** Brick → why its override is invalid. */
   refused: Map<string, Fault>
 }
@@ -39,7 +40,7 @@ function pinsOfSteps(graph: Graph, pins: DryRunOverrides['pins'] = {}): NonNulla
 
 /** Validates overrides against the types of the wires that they replace. Overrides of bricks that are not in the bundle are ignored. */
 export function checkOverrides(given: DryRunOverrides | undefined, { content }: Bundle, catalogue: Catalogue): CheckedOverrides {
-  const checked: CheckedOverrides = { pins: new Map(), inputs: new Map(), refused: new Map() }
+  const checked: CheckedOverrides = { pins: new Map(), inputs: new Map(), tried: new Map(), refused: new Map() }
   for (const step of content.plan.steps) {
     const pins = valuesOfStep(given?.pins, step)
     const inputs = valuesOfStep(given?.inputs, step)
@@ -50,6 +51,8 @@ export function checkOverrides(given: DryRunOverrides | undefined, { content }: 
       const pinned = starts ? outputs : pins && withoutUnwiredResults(step, pins, content.types, catalogue)
       if (pinned && Object.keys(pinned).length > 0) checked.pins.set(step.id, readOutputs(step, pinned, content.types))
       if (inputs && Object.keys(inputs).length > 0) checked.inputs.set(step.id, readEditedInputs(step, inputs, content.types, catalogue))
+      const tried = valuesOfStep(given?.tried, step)
+      if (tried) checked.tried.set(step.id, readTried(step, tried, content.types))
     } catch (error) {
       checked.refused.set(step.id, Fault.from(error))
     }
@@ -88,6 +91,15 @@ function readOutputs({ id }: BundleStep, outputs: PortValues, types: Readonly<Re
     const type = Object.hasOwn(types, place) ? types[place] : undefined
     if (type === undefined) throw invalidOverrideFault(`${id} has no output “${port}”.`)
     return convertOrThrow(`The value pinned to “${port}” of ${id} is not of type ${type}.`, () => readAs(port, typeOf(type), value))
+  })
+}
+
+function readTried({ id }: BundleStep, tried: PortValues, types: Readonly<Record<string, string>>): PortValues {
+  return read(tried, (port, value) => {
+    const type = types[`${id}.${port}`]
+    if (type === undefined) throw invalidOverrideFault(`${id} has no output “${port}”.`)
+    const wanted = /^(?:optional<)?price/.test(type) ? 'decimal' : type
+    return convertOrThrow(`The value tried for “${port}” of ${id} is not of type ${wanted}.`, () => readAs(port, typeOf(wanted), value))
   })
 }
 

@@ -1,4 +1,4 @@
-import type { Brick, HttpRequest, PortValues } from '../../../bricks/kit'
+import { type Brick, type HttpRequest, isPrice, type PortValues } from '../../../bricks/kit'
 import type { StepTrace } from './evaluate'
 import type { PreparedStep, Program, Source } from './program'
 
@@ -20,6 +20,8 @@ export interface StepOverrides {
   outputs: ReadonlyMap<string, PortValues>
   /** Step → the values that replace its wired inputs. */
   inputs: ReadonlyMap<string, PortValues>
+  /** Step → the values that replace some of its outputs once it has run. A price keeps all but its amount. */
+  tried?: ReadonlyMap<string, PortValues>
   /** The steps to run, which must include all their dependencies. The default is all steps. */
   only?: ReadonlySet<string>
 }
@@ -32,7 +34,7 @@ export const knownInputs = ({ inputs }: Pick<StepOverrides, 'inputs'>): Map<stri
   new Map([...inputs].map(([step, values]) => [overrideIdOf(step), values]))
 
 /** Returns a program with some outputs and inputs overridden. The result is an ordinary program, so the evaluator needs no special case. */
-export function withOverrides(program: Program, { outputs, inputs, only }: StepOverrides): Program {
+export function withOverrides(program: Program, { outputs, inputs, tried, only }: StepOverrides): Program {
   const steps = only ? program.filter(({ step }) => only.has(step.id)) : program
   const indexes = new Map(steps.map(({ step }, index) => [step.id, index]))
   const dependents: number[][] = steps.map(() => [])
@@ -49,9 +51,11 @@ export function withOverrides(program: Program, { outputs, inputs, only }: StepO
     )
     const waitsFor = new Set(wired.flatMap(({ from }) => (from < 0 ? [] : [from])))
     for (const from of waitsFor) dependents[from]?.push(index)
+    const brick = given && prepared.brick ? withFixedOutputs(prepared.brick, given) : prepared.brick
+    const replacements = tried?.get(prepared.step.id)
     return {
       ...prepared,
-      brick: given && prepared.brick ? withFixedOutputs(prepared.brick, given) : prepared.brick,
+      brick: brick && replacements ? withReplacedOutputs(brick, replacements) : brick,
       sources: [...wired, ...overridden],
       dependents: dependents[index] ?? [],
       waits: waitsFor.size,
@@ -59,6 +63,25 @@ export function withOverrides(program: Program, { outputs, inputs, only }: StepO
       loop: prepared.step.loop === undefined || outputs.has(prepared.step.loop) ? undefined : indexes.get(prepared.step.loop),
     }
   })
+}
+
+/** The brick still runs, so that it is skipped or fails as it would be, and its other outputs, such as a timestamp, are current. */
+function withReplacedOutputs(brick: Brick, replacements: PortValues): Brick {
+  function replace(outputs: PortValues): PortValues {
+    const replaced = { ...outputs }
+    for (const [port, value] of Object.entries(replacements)) {
+      const real = outputs[port]
+      if (real !== undefined) replaced[port] = isPrice(real) && typeof value === 'string' ? { ...real, amount: value } : value
+    }
+    return replaced
+  }
+  return {
+    ...brick,
+    execute(context) {
+      const outputs = brick.execute?.(context) ?? {}
+      return outputs instanceof Promise ? outputs.then(replace) : replace(outputs)
+    },
+  }
 }
 
 function withFixedOutputs({ loop, ...brick }: Brick, outputs: PortValues): Brick {

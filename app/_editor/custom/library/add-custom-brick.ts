@@ -31,7 +31,7 @@ export function addCustomBrick(store: EditorStore, file: Graph, at?: Point): voi
   state.announce(editorTexts.palette.added(brick.title, edit.graph.wires.length > graph.wires.length ? selectedNode?.id : undefined))
   const since = userInputCount()
   whenCanvasReady(store, (canvas) => {
-    if (!at) canvas.fit()
+    if (!at) canvas.fitReadably()
     canvas.focus(id, since)
   })
 }

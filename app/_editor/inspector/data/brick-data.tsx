@@ -197,10 +197,10 @@ export function BrickData({
                 }}
                 options={[
                   { value: ALL_WORKERS, label: texts.theSet },
-                  ...result.observations.map(({ worker, city, judged }) => ({
-                    value: worker,
-                    label: city,
-                    note: judgementLabel(result, judged),
+                  ...result.observations.map((one) => ({
+                    value: one.worker,
+                    label: one.city,
+                    note: judgementLabel(result, one),
                   })),
                 ]}
               />

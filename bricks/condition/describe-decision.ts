@@ -1,0 +1,17 @@
+import type { Decision } from '../kit/definition/editor'
+import { OPERATORS, type Operator } from './config'
+
+const NEGATIONS = { eq: 'does not equal', ne: 'equals', gt: 'is not above', gte: 'is below', lt: 'is not below', lte: 'is above' }
+
+/** Says what a run found, such as “12.4 is not above 50”. */
+export function describeDecision({
+  config,
+  outputs,
+  showInput,
+  showTyped,
+}: Decision<{ operator: Operator; right: string | null }>): string {
+  const { operator, right } = config
+  if (operator === 'is_true' || operator === 'is_false') return `the value is ${showInput('left')}`
+  const relation = outputs.true ? OPERATORS[operator].words : NEGATIONS[operator]
+  return `${showInput('left')} ${relation} ${showInput('right') ?? showTyped('left', right ?? '')}`
+}
