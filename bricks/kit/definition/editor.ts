@@ -19,6 +19,8 @@ export interface DocumentHints {
   /** The outputs with the parsed and the unparsed document. */
   json: string
   text?: string
+}
+
 /** What a brick that decides was given and has output in a dry run. */
 export interface Decision<Config> {
   config: Config
