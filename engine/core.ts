@@ -182,6 +182,8 @@ export { type Frequency, frequenciesOf, isCallOrMessageBrick } from './workflow/
 export { knownType } from './workflow/compile/instance-views'
 export { mostRunsOf } from './workflow/compile/loops'
 export type { NodeView } from './workflow/compile/node-view'
+export { runOrder } from './workflow/compile/order'
+export { misfitAtPort } from './workflow/compile/port-fit'
 export { accountItemsOf } from './workflow/compile/pay-list/account-items'
 export type { BundlePermissions, Compiled, Part, Plan, SettlementPoint, Step } from './workflow/compile/plan'
 export { type Catalogue, catalogueOf, explainPortMismatch, findBrick, newestBrick, typeOf } from './workflow/compile/resolve'

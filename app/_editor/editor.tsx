@@ -14,6 +14,7 @@ import { BrickLayoutsProvider } from './canvas/nodes/brick-layouts-context'
 import { commandDisabledReason, commands } from './commands'
 import { keysOf } from './commands/keys'
 import { ShellProvider, useCommandContext, useRun } from './commands/use-run'
+import { WEAKENING_TOAST } from './conditions/weakening-notice'
 import { useReopenedDraft } from './draft/use-reopened-draft'
 import { useGuideMemory } from './empty/use-guide'
 import { describeBrickInGraph } from './find/describe-brick'
@@ -206,5 +207,5 @@ function useProblemAnnouncements() {
     }, 900)
     return () => clearTimeout(timer)
   }, [errors, before, announce])
-  useEffect(() => () => void toast.dismiss('refused-wire'), [])
+  useEffect(() => () => ['refused-wire', WEAKENING_TOAST].forEach(toast.dismiss), [])
 }

@@ -34,6 +34,8 @@ import { ZoomBar } from './zoom-bar'
 const nodeTypes = { brick: BrickNodeView, note: NoteNodeView, frame: GroupNodeView }
 const edgeTypes = { wire: WireEdgeView }
 const NO_WIRES: WireEdge[] = []
+/** Only the middle button pans. React Flow suppresses the context menu if the right one does. */
+const PAN_BUTTONS = [1]
 
 /** The canvas: bricks, wires, zones and cards. Everything that changes the graph goes through the store. */
 export function Canvas({ still }: { still?: ReactNode }) {
@@ -87,7 +89,7 @@ function Flow({ still }: { still: ReactNode }) {
       disableKeyboardA11y
       selectionMode={SelectionMode.Partial}
       selectionOnDrag={!touch}
-      panOnDrag={touch ? true : [1, 2]}
+      panOnDrag={touch ? true : PAN_BUTTONS}
       panOnScroll
       zoomOnDoubleClick={false}
       multiSelectionKeyCode={['Shift', 'Meta', 'Control']}

@@ -11,12 +11,11 @@ import { type DragEvent, type FocusEvent, type PointerEvent, type MouseEvent as 
 import type { Point } from '@/app/_graph/geometry'
 import { toast } from '@/app/_ui/overlays/toast'
 import { findDefinition, type Wire } from '@/engine/core'
-import { adaptAddedBrick } from '../edit/adapt-added-brick'
+import { drawWire } from '../conditions/draw-wire'
 import { candidatesFor, invalidWireReason } from '../edit/compatible'
 import { expandGroupMoves } from '../edit/layout/group-frame'
 import { wireToBrick } from '../edit/layout/port-on-brick'
-import { connect } from '../edit/nodes'
-import { reconnect, withoutWire } from '../edit/reconnect'
+import { withoutWire } from '../edit/wires'
 import { BRICK_FILE_MIME, BRICK_MIME } from '../palette/brick-mime'
 import { dropCustomBrick } from '../palette/drop-custom-brick'
 import { allowFieldDrop, dropField } from '../response/drop-field'
@@ -28,8 +27,7 @@ import { useCanvasElements } from './elements-context'
 import type { WireEdge } from './flow-elements'
 import type { CanvasNode } from './note-group-nodes'
 import { useCanvasHandle } from './use-canvas-handle'
-import { offerMedian } from './wires/offer-median'
-import { refusalOf } from './wires/refusal'
+import { dropOnPort, graphContextOf } from './wires/drop-on-port'
 import { useSplice } from './wires/use-splice'
 
 /** Returns React Flow event handlers that turn canvas events into edits, selections and announcements. */
@@ -89,13 +87,9 @@ export function useCanvasEvents(readOnly: boolean) {
     /** Draws a wire, or moves the end of the `old` one. */
     const connectWire = ({ from, to }: Wire, old?: Wire) => {
       const state = store.getState()
-      const before = state.history.present
-      const reason = invalidWireReason(before, state.compiled.views, from, to)
-      if (reason) return refuse(reason)
-      const { graph } = old ? reconnect(before, old, from, to) : connect(before, from, to)
-      state.add({ graph: adaptAddedBrick(graph, state.compiled.views, to.node) })
-      state.announce(connectTexts.wired(from, to))
-      if (!old) offerMedian(store, before, from, to)
+      const reason = invalidWireReason(state.history.present, state.compiled.views, from, to)
+      if (reason) refuse(reason)
+      else drawWire(store, { from, to }, old)
     }
     const connectPorts = ({ source, sourceHandle, target, targetHandle }: Connection, old?: Wire) => {
       if (sourceHandle && targetHandle)
@@ -130,17 +124,13 @@ export function useCanvasEvents(readOnly: boolean) {
       const screen = { x: clientX, y: clientY }
       const at = flow.screenToFlowPosition(screen)
       // React Flow also reports a port that is merely near. Only a drop on the port itself means that port.
-      const onPort = document.elementFromPoint(clientX, clientY)?.closest('.react-flow__handle')
-      const brick = onPort ? undefined : brickAt(at)
+      const isOnPort = Boolean(document.elementFromPoint(clientX, clientY)?.closest('.react-flow__handle'))
+      const brick = isOnPort ? undefined : brickAt(at)
       if (brick?.id === end.node) return
-      if (brick) {
-        const found = wireToBrick({ graph: state.history.present, views: state.compiled.views, catalogue: state.catalogue }, end, brick.id)
-        return 'reason' in found ? refuse(found.reason) : connectWire(found, moving.current)
-      }
-      if (toHandle) {
-        const reason = refusalOf(state, connection)
-        return reason ? refuse(reason) : undefined
-      }
+      const drop = brick ? wireToBrick(graphContextOf(state), end, brick.id) : dropOnPort(state, connection)
+      if (drop && 'reason' in drop) return refuse(drop.reason)
+      if (drop) return drawWire(store, drop, moving.current)
+      if (toHandle) return
       if (moving.current) {
         state.commit(withoutWire(state.history.present, moving.current))
         return state.announce(editorTexts.wiring.removed)

@@ -1,5 +1,6 @@
 import { autoWirePorts, type Brick, inputPorts, outputTypes } from '@/bricks/kit'
 import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
+import { planWire } from '../conditions/control-wire'
 import { isWithin } from '../parameters/bindings'
 import type { GraphContext } from './add-after'
 import { pathIn, renameSetting, setNamed, upgradeNode } from './config'
@@ -45,8 +46,10 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue, views: Gr
     case 'use-sources':
       // `useFix` loads the code of this edit on demand.
       return undefined
-    case 'add-wire':
-      return connect(graph, fix.from, fix.to)
+    case 'add-wire': {
+      const plan = planWire(graph, catalogue, fix)
+      return plan.kind === 'ask' ? undefined : { graph: plan.graph }
+    }
     case 'add-bricks': {
       const usedIds = allNodeIds(graph)
       const ids = new Set([...usedIds, ...fix.nodes.map(({ id }) => id)])

@@ -24,7 +24,7 @@ export function invalidWireReason(graph: Graph, views: Readonly<Record<string, N
 }
 
 /** Whether wires lead from one node to another. */
-function reaches(graph: Graph, from: string, to: string): boolean {
+export function reaches(graph: Graph, from: string, to: string): boolean {
   const seen = new Set<string>()
   const queue = [from]
   for (let id = queue.pop(); id !== undefined; id = queue.pop()) {

@@ -9,6 +9,8 @@ export interface Edit {
   graph: Graph
   /** Node ids; absent keeps the selection. */
   selection?: readonly string[]
+  /** A wire that is not in `graph` yet, because its input may have a condition to keep. `addWired` draws it. */
+  pendingWire?: Wire
 }
 
 /** Returns a free node id that is based on the brick’s id: `median`, `median-2`… */
@@ -100,6 +102,8 @@ export interface SplicePorts {
   out?: string
   /** The signal output that starts the wire’s target, if the brick decides whether that runs. */
   gate?: string
+  /** For a filter in a signal wire: its input for the value to test, and the target’s input that has this value. */
+  tests?: { own: string; target: string }
 }
 
 /** Splices a new brick into a wire, and shifts the bricks on its right to make room. */
@@ -114,16 +118,20 @@ export function spliceNode(
   const room = roomBefore(graph, wire?.from.node, to.node)
   if (!room) return { graph }
   const added = addNode(room.graph, brick, room.place, config)
-  return { graph: passThrough(added.graph, wire?.from, added.id, to, through), selection: [added.id] }
+  return { ...passThrough(added.graph, wire?.from, added.id, to, through), selection: [added.id] }
 }
 
-/** Adds the wires that connect a brick between an output and an input. */
-export function passThrough(graph: Graph, from: PortRef | undefined, node: string, to: PortRef, through: SplicePorts): Graph {
-  const withInputWire = from ? connect(graph, from, { node, port: through.in }).graph : graph
-  const withOutputWire = through.out === undefined ? withInputWire : connect(withInputWire, { node, port: through.out }, to).graph
-  return through.gate === undefined
-    ? withOutputWire
-    : connect(withOutputWire, { node, port: through.gate }, { node: to.node, port: 'run' }).graph
+/** Adds the wires that connect a brick between an output and an input. Its signal stays pending if the target already waits for one. */
+export function passThrough(graph: Graph, from: PortRef | undefined, node: string, to: PortRef, through: SplicePorts): Edit {
+  const sourceOf = (port: string) => graph.wires.find((wire) => samePort(wire.to, { node: to.node, port }))?.from
+  const { tests, out, gate } = through
+  const tested = tests && sourceOf(tests.target)
+  let wired = from ? connect(graph, from, { node, port: through.in }).graph : graph
+  if (tests && tested) wired = connect(wired, tested, { node, port: tests.own }).graph
+  if (out !== undefined) wired = connect(wired, { node, port: out }, to).graph
+  if (gate === undefined) return { graph: wired }
+  const control = { from: { node, port: gate }, to: { node: to.node, port: 'run' } }
+  return sourceOf('run') ? { graph: wired, pendingWire: control } : connect(wired, control.from, control.to)
 }
 
 /**

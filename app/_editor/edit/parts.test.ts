@@ -9,7 +9,6 @@ import { moveParts, removeParts, shiftedBy } from './layout/move-parts'
 import { addNode, connect } from './nodes'
 import { addNote, editNote } from './notes'
 import { describeSelection, groupsOf, keysIn, notesOf, partsOf } from './parts'
-import { reconnect, withoutWire } from './reconnect'
 
 /** Four bricks in a row with wires, the middle two in a group, and a note. */
 function drawn(): Graph {
@@ -68,21 +67,6 @@ describe('a group', () => {
     expect(groupsOf(named)).toMatchObject([{ name: 'Prices', colour: 'violet', collapsed: true }])
     expect(groupsOf(editGroup(named, 'group', { collapsed: false }).graph)[0]).not.toHaveProperty('collapsed')
     expect(graphSchema.parse(named)).toEqual(named)
-  })
-})
-
-describe('an end of a wire', () => {
-  it('led elsewhere takes its wire along, and led back changes nothing', () => {
-    const graph = drawn()
-    const [wire] = graph.wires
-    if (!wire) throw new Error('There are three wires.')
-    const to = { node: 'd', port: 'other' }
-    const moved = reconnect(graph, wire, wire.from, to).graph
-    expect(moved.wires).toHaveLength(3)
-    expect(moved.wires).toContainEqual({ from: wire.from, to })
-    expect(moved.wires).not.toContainEqual(wire)
-    expect(reconnect(graph, wire, wire.from, wire.to).graph).toBe(graph)
-    expect(withoutWire(graph, wire).graph.wires).toEqual(graph.wires.slice(1))
   })
 })
 

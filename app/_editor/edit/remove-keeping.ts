@@ -4,7 +4,7 @@ import { type Edit, removeNodes, samePort } from './nodes'
 
 /**
  * Removes bricks, and wires their sources directly to their targets where the types fit. `joined` are the new wires, and `lost` the
- * outgoing wires for which no source fits.
+ * outgoing value wires for which no source fits.
  */
 export function removeKeepingWires(
   graph: Graph,
@@ -31,8 +31,8 @@ export function removeKeepingWires(
     const from = offered.find((source) => fits(source, to))
     return from ? [{ from, to }] : []
   })
-  const lost = leaving.filter(
-    ({ from, to }) => !joined.some((wire) => samePort(wire.to, to)) && enabledNodes.some(({ id }) => id === from.node),
-  )
+  const carriedValue = ({ node, port }: Wire['from']) =>
+    views[node]?.outputs[port] !== 'signal' && enabledNodes.some(({ id }) => id === node)
+  const lost = leaving.filter(({ from, to }) => carriedValue(from) && !joined.some((wire) => samePort(wire.to, to)))
   return { graph: { ...remaining, wires: [...remaining.wires, ...joined] }, selection, joined, lost }
 }

@@ -46,8 +46,7 @@ describe('a brick put into a wire', () => {
         expect(spliced.graph.wires).toHaveLength(graph.wires.length + (through.gate === undefined ? 1 : 2))
         const back = removeKeepingWires(spliced.graph, new Set(spliced.selection), viewsOf(spliced.graph))
         expect(sorted(back.graph.wires)).toEqual(sorted(graph.wires))
-        // That its end now runs every time is said.
-        expect(back.lost).toHaveLength(through.gate === undefined ? 0 : 1)
+        expect(back.lost).toEqual([])
       }),
       { numRuns: 60 },
     )

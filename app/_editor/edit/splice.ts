@@ -15,7 +15,8 @@ export function splicePortsOf(brick: Brick, settings: unknown, wire: Wire, views
   const target = end?.inputs[wire.to.port]
   const parsed = brick.config.safeParse(settings)
   if (type === undefined || !end || !target || !parsed.success) return undefined
-  const entering = Object.entries<InputPort>(own?.inputs ?? inputsOf(brick, parsed.data))
+  const inputs: Record<string, InputPort> = own?.inputs ?? inputsOf(brick, parsed.data)
+  const entering = Object.entries(inputs)
     .filter(([name, port]) => mayAutoWire(wire.from.port, name, port) && explainPortMismatch(typeOf(type), port) === undefined)
     .sort(([, a], [, b]) => Number(a.optional ?? false) - Number(b.optional ?? false))
   for (const [port] of entering) {
@@ -27,12 +28,23 @@ export function splicePortsOf(brick: Brick, settings: unknown, wire: Wire, views
       type === 'signal' && gate !== undefined && fits(gate)
         ? gate
         : (values.find((name) => name === port && fits(name)) ?? values.find(fits))
-    // The brick’s signal is not wired to a target that already has a `run` wire, or to the agreement, which never waits for a signal.
-    const wiresGate =
-      type !== 'signal' && gate !== undefined && end.inputs.run && end.inputs.run.wired === undefined && end.part !== 'frontier'
-    if (out !== undefined || wiresGate) return { in: port, ...(out === undefined ? {} : { out }), ...(wiresGate ? { gate } : {}) }
+    // The agreement never waits for a signal.
+    const wiresGate = type !== 'signal' && gate !== undefined && end.inputs.run !== undefined && end.part !== 'frontier'
+    const tests = type === 'signal' ? testedInputOf(inputs, outputs, end) : undefined
+    if (out !== undefined || wiresGate)
+      return { in: port, ...(out !== undefined && { out }), ...(wiresGate && { gate }), ...(tests && { tests }) }
   }
   return undefined
+}
+
+/** A filter such as Deviation, which passes its value on, tests the value of the brick that it starts, if that has exactly one. */
+function testedInputOf(inputs: Record<string, InputPort>, outputs: OutputTypes, target: NodeView): SplicePorts['tests'] {
+  const [own, port] = Object.entries(inputs).find(([name, { optional }]) => !optional && Object.hasOwn(outputs, name)) ?? []
+  const [value, ...others] = Object.entries(target.inputs).flatMap(([name, { wired, constant }]) =>
+    wired === undefined || wired === 'signal' || constant !== undefined ? [] : [{ name, type: wired }],
+  )
+  if (own === undefined || !port || !value || others.length > 0) return undefined
+  return explainPortMismatch(typeOf(value.type), port) === undefined ? { own, target: value.name } : undefined
 }
 
 function outputsOf(brick: Brick, config: unknown, port: string, type: string): OutputTypes {
@@ -81,5 +93,5 @@ export function splicePortsOfNode(graph: Graph, id: string, wire: Wire, views: V
 export function spliceExistingNode(graph: Graph, id: string, wire: Wire, through: SplicePorts): Edit {
   const room = roomBefore(graph, wire.from.node, wire.to.node)
   const placed = room ? moveNodes(room.graph, new Map([[id, room.place]])).graph : graph
-  return { graph: passThrough(placed, wire.from, id, wire.to, through), selection: [id] }
+  return { ...passThrough(placed, wire.from, id, wire.to, through), selection: [id] }
 }

@@ -10,9 +10,8 @@ import { Window } from '@/app/_ui/overlays/window'
 import { autoWirePorts } from '@/bricks/kit'
 import { findBrick } from '@/engine/core'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
-import { adaptAddedBrick } from '../edit/adapt-added-brick'
+import { drawWire } from '../conditions/draw-wire'
 import { type Candidate, candidatesFor } from '../edit/compatible'
-import { connect } from '../edit/nodes'
 import { useEditor, useEditorStore } from '../state/context'
 import { connectTexts } from '../texts/connect'
 import { ChooseList } from './choose-list'
@@ -56,10 +55,11 @@ export function ConnectDialog({ node }: { node: string }) {
     const own = { node, port: end.port }
     const state = store.getState()
     const [from, to] = end.direction === 'from' ? [own, other] : [other, own]
-    state.add({ graph: adaptAddedBrick(connect(state.history.present, from, to).graph, views, to.node) })
+    // The dialog closes first, because the wire may open a question.
+    close()
+    if (drawWire(store, { from, to }) !== 'connect') return
     state.announce(texts.connectedTo(brickLayouts.get(other.node)?.title ?? other.node, other.title))
     toast.ok(texts.done, { id: 'connected' })
-    close()
   }
   return (
     <Window title={texts.title(brickLayout?.title ?? node)} onClose={close}>

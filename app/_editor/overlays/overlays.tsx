@@ -16,6 +16,10 @@ const NameVersionDialog = lazyComponent(
   },
 )
 const ConnectDialog = lazyComponent(() => import('./connect-dialog').then(({ ConnectDialog }) => ConnectDialog), { buffersKeys: true })
+const SecondConditionDialog = lazyComponent(
+  () => import('../conditions/second-condition-dialog').then(({ SecondConditionDialog }) => SecondConditionDialog),
+  { rare: true },
+)
 const BrickPicker = lazyComponent(() => import('./picker').then(({ BrickPicker }) => BrickPicker), { buffersKeys: true })
 const ConflictDialog = lazyComponent(() => import('../save/conflict-dialog').then(({ ConflictDialog }) => ConflictDialog), { rare: true })
 const CompareWindow = lazyComponent(() => import('../versions/compare/compare-window').then(({ CompareWindow }) => CompareWindow), {
@@ -56,6 +60,7 @@ export function Overlays() {
       {overlay?.kind === 'compare' && <CompareWindow overlay={overlay} />}
       {overlay?.kind === 'name-version' && <NameVersionDialog version={overlay.version} />}
       {overlay?.kind === 'connect' && <ConnectDialog node={overlay.node} />}
+      {overlay?.kind === 'second-condition' && <SecondConditionDialog overlay={overlay} />}
       {overlay?.kind === 'picker' && <BrickPicker overlay={overlay} />}
       {overlay?.kind === 'deploy' && <Deploy />}
       {overlay?.kind === 'stress' && <StressWindow />}

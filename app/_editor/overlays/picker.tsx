@@ -3,6 +3,7 @@ import * as Radix from 'radix-ui/popover'
 import { useMemo, useRef } from 'react'
 import { BrickIcon } from '@/app/_graph/marks/brick-icon'
 import { rankWithPresets } from '../catalogue/presets'
+import { addWired } from '../conditions/draw-wire'
 import { libraryTexts } from '../custom/library/texts'
 import { useMyBricks } from '../custom/library/use-my-bricks'
 import { sectionsOf } from '../palette/sections'
@@ -32,15 +33,17 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
     const state = store.getState()
     state.endUndoStep()
     const edit = apply(state.history.present)
-    state.add(edit)
+    // The picker closes first, because the new brick’s wire may open a question.
+    state.set({ aside: 'brick', overlay: undefined })
+    addWired(store, edit)
     ;[added.current] = edit.selection ?? []
     state.announce(announcement)
-    state.set({ aside: 'brick', overlay: undefined })
   }
   /** Returns the focus to the added brick, or to where it was on the canvas. */
   function restoreFocus(event: Event) {
     event.preventDefault()
-    const { canvas } = store.getState()
+    const { canvas, overlay: next } = store.getState()
+    if (next?.kind === 'second-condition') return
     if (added.current === undefined) canvas?.focusCanvas()
     else canvas?.focus(added.current)
   }

@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Box, Point } from '@/app/_graph/geometry'
 import type { Brick } from '@/bricks/kit'
 import type { Catalogue, Diagnostic, Graph } from '@/engine/core'
+import type { WeakeningNotice } from '../conditions/notice'
 import type { Edit } from '../edit/nodes'
 import type { Compiled } from './compiled'
 import type { DryRunState } from './dry-run'
@@ -75,6 +76,8 @@ export interface EditorState {
   canvas: CanvasHandle | undefined
   /** The announcement for screen readers after a change on the canvas. */
   announcement: string
+  /** The latest notice that an edit lets a write happen in more runs. It is withdrawn when the conditions are back. */
+  weakening: WeakeningNotice | undefined
   /** The pointer’s position, where bricks are pasted. It is mutated in place, because it changes constantly and nothing renders from it. */
   pointer: { at: Point | undefined }
   /** The wire that is being drawn: its start, and the ports (`node.port`) that accept it. */

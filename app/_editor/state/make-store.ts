@@ -3,6 +3,7 @@ import { setCustomBricks, withCustomBricks } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
 import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, newestBrick, outermostId } from '@/engine/core'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
+import { noticeWeakenedWrites, withdrawOutdatedNotice } from '../conditions/weakening-notice'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { moveParts } from '../edit/layout/move-parts'
 import { keysIn } from '../edit/parts'
@@ -43,7 +44,7 @@ export function makeStore(
     })
   let isCompileDeferred = false
   let timer: ReturnType<typeof setTimeout> | undefined
-  return createStore<EditorState>((set, get) => {
+  return createStore<EditorState>((set, get, store) => {
     function show(history: History, selection?: Iterable<string>) {
       const state = get()
       const next = history.present
@@ -97,6 +98,7 @@ export function makeStore(
       dry: initialDryRunState(),
       canvas: undefined,
       announcement: '',
+      weakening: undefined,
       pointer: { at: undefined },
       wiring: undefined,
       moving: undefined,
@@ -109,6 +111,7 @@ export function makeStore(
         const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
         if (next) show(record(history, next, now(), merge), selection)
         plumber.noteEdit(history.present, merge)
+        noticeWeakenedWrites(store, history.present)
       },
       add: (edit, merge) => {
         const placed = (before: Graph) => {
@@ -137,8 +140,13 @@ export function makeStore(
         // A drag in progress is the last undo step.
         get().drop()
         travel(undo(get().history))
+        withdrawOutdatedNotice(store)
       },
-      redo: () => travel(redo(get().history)),
+      redo: () => {
+        const { history } = get()
+        travel(redo(history))
+        noticeWeakenedWrites(store, history.present)
+      },
       follow: travel,
       select: (ids, wires = []) =>
         set((state) => {

@@ -1,7 +1,9 @@
 import type { Point } from '@/app/_graph/geometry'
 import type { Graph, Wire } from '@/engine/core'
+import type { ControlQuestion } from '../conditions/control-wire'
 import type { DraftSource } from '../draft/source'
 import type { KeepSecretFix } from '../edit/keep-secret'
+import type { Edit } from '../edit/nodes'
 import type { FieldDrop, ResponseField } from '../response/response-field'
 
 /** A saved version by its number, or the current graph. */
@@ -31,6 +33,8 @@ export type Overlay =
   | { kind: 'custom-import'; file: Graph }
   | { kind: 'publish' }
   | { kind: 'connect'; node: string }
+  /** `edit` is committed with the answer. It was made from the graph `base`. */
+  | { kind: 'second-condition'; question: ControlQuestion; edit: Edit; base: Graph }
   | { kind: 'picker'; at: Point; screen: Point; from?: PortEnd; after?: string; splice?: Wire['to'] }
 
 /** A loose end of a wire. */

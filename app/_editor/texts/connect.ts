@@ -22,6 +22,11 @@ export const connectTexts = {
       `An input accepts only one wire. One value is in ${one} and the other in ${other}. Convert one of them to use both.`,
     both: 'Use the median of both',
   },
+  runsAfter: {
+    title: (brick: string, source: string) => `${brick} now runs after ${source}`,
+    sameSignal: (brick: string, source: string) => `${brick} now runs whenever ${source} does`,
+    noValue: (port: string) => `It does not receive “${port}”.`,
+  },
   refusedWire: 'Cannot connect',
   refusedWires: {
     itself: 'A brick cannot be connected to itself.',
@@ -30,6 +35,8 @@ export const connectTexts = {
     noPort: (brick: string, input: boolean, signal: boolean) =>
       `${brick} has no ${input ? 'input' : 'output'} for a ${signal ? 'signal' : 'value'}.${input && !signal ? ' Some bricks get inputs from their settings, such as a function’s parameters.' : ''}`,
     choosePort: 'This value may decide a payment. Drop the wire on the port that you mean.',
+    noSignal: (source: string, brick: string) =>
+      `${brick} has no input for this value, and ${source} has no signal that says when there is one. Add a Condition after ${source}, and connect its “true”.`,
     circle: 'This wire would create a cycle.',
   },
 } as const

@@ -4,6 +4,7 @@ import { useMemo, useRef } from 'react'
 import type { Point } from '@/app/_graph/geometry'
 import { parseGraphText } from '@/engine/core'
 import { withPreset } from '../../catalogue/load-bricks'
+import { addWired } from '../../conditions/draw-wire'
 import { libraryBrick, withInstance } from '../../custom/library/library-brick'
 import { wireNear } from '../../edit/layout/wire-near'
 import { addNode, spliceNode } from '../../edit/nodes'
@@ -59,7 +60,8 @@ export function useSplice() {
           const graph = state.history.present
           const found = findSpliceTarget(brickId, at)
           state.endUndoStep()
-          state.add(
+          addWired(
+            store,
             found
               ? spliceNode(graph, brick, found.wire.to, found.through, settings)
               : addNode(graph, brick, { x: at.x - 89, y: at.y - 24 }, settings),
@@ -78,7 +80,7 @@ export function useSplice() {
         const edit = custom && withInstance(custom, spliceNode(state.history.present, custom.brick, found.wire.to, found.through))
         if (!edit) return false
         state.endUndoStep()
-        state.add(edit)
+        addWired(store, edit)
         state.announce(editorTexts.splice.done(found.brick.title))
         state.set({ carried: undefined, aside: 'brick' })
         return true
@@ -101,7 +103,7 @@ export function useSplice() {
         if (state.carried) state.set({ carried: undefined })
         if (!through) return
         // The drag and the splice are one undo step.
-        state.add(spliceExistingNode(graph, id, wire, through), 'drag')
+        addWired(store, spliceExistingNode(graph, id, wire, through), 'drag')
         state.endUndoStep()
         state.announce(editorTexts.splice.done(elementsRef.current.brickLayouts.get(id)?.title ?? id))
       },

@@ -2,6 +2,7 @@
 import { type ReactNode, type RefObject, useEffect, useMemo } from 'react'
 import { toast } from '@/app/_ui/overlays/toast'
 import { commands } from '../../commands'
+import { SecondConditionDialog } from '../../conditions/second-condition-dialog'
 import { ConnectDialog } from '../../overlays/connect-dialog'
 import { KeepSecret } from '../../overlays/keep-secret'
 import { BrickPicker } from '../../overlays/picker'
@@ -30,6 +31,8 @@ export function EditorOverlays({ frame, nested }: { frame: RefObject<HTMLElement
       return <BrickPicker overlay={overlay} />
     case 'connect':
       return <ConnectDialog node={overlay.node} />
+    case 'second-condition':
+      return <SecondConditionDialog overlay={overlay} />
     case 'keep-secret':
       return <KeepSecret fix={overlay.fix} />
     case 'custom-save':

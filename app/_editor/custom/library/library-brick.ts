@@ -1,6 +1,6 @@
 import { syntheticBrick } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
-import { addInstance, type BrickDefinition, brickOfFile, type Catalogue, type Graph, type PortRef } from '@/engine/core'
+import { addInstance, type BrickDefinition, brickOfFile, type Catalogue, type Graph, type PortRef, type Wire } from '@/engine/core'
 import type { Edit } from '../../edit/nodes'
 
 /** A custom brick that can be added: its brick file, and the `Brick` by which the editor lists and wires it. */
@@ -21,13 +21,17 @@ export function libraryBrick(file: Graph, catalogue: Catalogue): LibraryBrick | 
  * Completes an edit that added and selected `brick` like a built-in one: that node becomes an instance, and its definitions are embedded.
  * Returns undefined if the edit wired a port that the custom brick lacks, such as the `run` input of every built-in brick.
  */
-export function withInstance({ file, definition }: LibraryBrick, { graph, selection = [] }: Edit): Edit | undefined {
+export function withInstance({ file, definition }: LibraryBrick, { graph, selection = [], pendingWire }: Edit): Edit | undefined {
   const placed = graph.nodes.find(({ id }) => id === selection[0])
   if (!placed) return undefined
   if (graph.wires.some(({ to }) => to.node === placed.id && !definition.inputs.some(({ name }) => name === to.port))) return undefined
   const added = addInstance({ ...graph, nodes: graph.nodes.filter((node) => node !== placed) }, file, placed.position)
   if (!added) return undefined
   const rename = (ref: PortRef): PortRef => (ref.node === placed.id ? { ...ref, node: added.node } : ref)
-  const wires = graph.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) }))
-  return { graph: { ...added.graph, wires }, selection: [added.node] }
+  const renameEnds = ({ from, to }: Wire): Wire => ({ from: rename(from), to: rename(to) })
+  return {
+    graph: { ...added.graph, wires: graph.wires.map(renameEnds) },
+    selection: [added.node],
+    ...(pendingWire && { pendingWire: renameEnds(pendingWire) }),
+  }
 }
