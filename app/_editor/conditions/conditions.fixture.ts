@@ -1,5 +1,5 @@
-import { bricks } from '@/bricks'
 import { vi } from 'vitest'
+import { bricks } from '@/bricks'
 import { type Graph, type PortRef, packBrick, proposePorts, type Wire } from '@/engine/core'
 import { graphOf } from '@/engine/workflow/compile/safe-calls.fixture'
 import { commands, runCommand } from '../commands'
@@ -36,7 +36,7 @@ export const BRICKS: Nodes = {
   moved: ['deviation@3'],
   fresh: ['dedupe@2'],
   limit: ['rate-limit@2'],
-  once: ['once@1'],
+  once: ['once@2'],
   crossed: ['hysteresis@1', { upper: '3000', lower: '2900' }],
   present: ['when-present@1'],
   range: ['bound@1', { min: '1' }],

@@ -119,7 +119,8 @@ const EDITS = {
   },
   addNext({ store, pick }: Turn) {
     const [node, next] = [pick(idsIn(store)), pickBrick(store, pick)]
-    if (node && next) store.getState().add(addAfter(graphContextOf(store.getState()), { node }, next.brick, { x: 0, y: 400 }, next.settings))
+    if (node && next)
+      store.getState().add(addAfter(graphContextOf(store.getState()), { node }, next.brick, { x: 0, y: 400 }, next.settings))
   },
   fix({ store, pick }: Turn) {
     const { compiled, catalogue, add } = store.getState()

@@ -1,4 +1,5 @@
 import { bypass, explainPortMismatch, type Graph, type NodeView, typeOf, type Wire } from '@/engine/core'
+import { reaches } from './compatible'
 import { setDisabled } from './disable'
 import { type Edit, removeNodes, samePort } from './nodes'
 
@@ -15,7 +16,8 @@ export function removeKeepingWires(
   const leaving = graph.wires.filter(({ from, to }) => ids.has(from.node) && !ids.has(to.node))
   const enabledNodes = graph.nodes.filter(({ disabled }) => !disabled)
   const bypassed = bypass(setDisabled({ ...graph, nodes: graph.nodes.map(({ disabled: _, ...node }) => node) }, ids, true).graph).wires
-  const sources = graph.wires.filter(({ from, to }) => ids.has(to.node) && !ids.has(from.node)).map(({ from }) => from)
+  const entering = graph.wires.filter(({ from, to }) => ids.has(to.node) && !ids.has(from.node))
+  const removedPart = { ...graph, wires: graph.wires.filter(({ from, to }) => ids.has(from.node) && ids.has(to.node)) }
   const fits = (from: Wire['from'], to: Wire['to']): boolean => {
     const type = views[from.node]?.outputs[from.port]
     const port = views[to.node]?.inputs[to.port]
@@ -24,6 +26,8 @@ export function removeKeepingWires(
   const joined = leaving.flatMap(({ from: output, to }): Wire[] => {
     const bypassSource = bypassed.find((wire) => samePort(wire.to, to))?.from
     const { inputs, outputs } = views[output.node] ?? {}
+    // The source of an unrelated removed brick would give the target another value, and could close a cycle.
+    const sources = entering.filter((wire) => reaches(removedPart, wire.to.node, output.node)).map(({ from }) => from)
     const passed = bypassSource ? [bypassSource] : []
     // A payment’s input keeps its wire only if the removed brick passed a value through, under the same name and type.
     const isPassed = inputs?.[output.port]?.wired === outputs?.[output.port]
