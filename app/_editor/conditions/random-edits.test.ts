@@ -6,8 +6,10 @@ import { commands } from '../commands'
 import { addAfter } from '../edit/add-after'
 import { applyFix } from '../edit/apply-fix'
 import { candidatesFor } from '../edit/compatible'
+import { setNamed } from '../edit/config'
+import { joinFlow } from '../edit/join-flow'
 import { type WireDrop, wireToBrick, wireToPort } from '../edit/layout/port-on-brick'
-import { spliceNode } from '../edit/nodes'
+import { addNode, spliceNode } from '../edit/nodes'
 import { splicePortsOf } from '../edit/splice'
 import { type EditorStore, wireKey } from '../state/store'
 import { answerQuestion } from './answer-question'
@@ -121,6 +123,17 @@ const EDITS = {
     const [node, next] = [pick(idsIn(store)), pickBrick(store, pick)]
     if (node && next)
       store.getState().add(addAfter(graphContextOf(store.getState()), { node }, next.brick, { x: 0, y: 400 }, next.settings))
+  },
+  addFromPalette({ store, pick }: Turn) {
+    const [selected, next] = [pick(idsIn(store)), pickBrick(store, pick)]
+    if (!next) return
+    const { graph, id } = addNode(graphIn(store), next.brick, { x: 0, y: 400 }, next.settings)
+    addWired(store, joinFlow({ ...graphContextOf(store.getState()), graph }, id, selected))
+  },
+  changeFunction({ store, pick }: Turn) {
+    const signature = pick(['payout()', 'setPrice(uint256 price)']) ?? ''
+    store.getState().configure(setNamed(graphIn(store), 'pay', 'signature', signature))
+    store.getState().finishSettings()
   },
   fix({ store, pick }: Turn) {
     const { compiled, catalogue, add } = store.getState()

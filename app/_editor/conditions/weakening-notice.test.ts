@@ -79,6 +79,16 @@ describe('an edit that lets a write happen in more runs', () => {
     expect(lostIn(store)).toEqual(['feed: above'])
   })
 
+  it('is noticed if another function takes away the input of a checked value', () => {
+    const store = storeOf(['start.run > pay.run'], ['range'])
+    for (const signature of ['setPrice(uint256 price)', 'payout()']) {
+      store.getState().configure(setNamed(graphIn(store), 'pay', 'signature', signature))
+      store.getState().finishSettings()
+      if (signature !== 'payout()') drawWire(store, wireOf('range.value > pay.price'))
+    }
+    expect(lostIn(store)).toEqual(['pay: range'])
+  })
+
   it('is noticed for a write inside a custom brick', async () => {
     const store = storeOf(GUARDED)
     pack(store, ['feed'])

@@ -1,9 +1,9 @@
 import { hasKind } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
-import { findBrick, type Graph, type GraphNode } from '@/engine/core'
+import { findBrick, type GraphNode } from '@/engine/core'
 import { connectAfter, type GraphContext, testedWireOf, type WireOrigin } from './add-after'
 import { placeBeside } from './layout/place-next'
-import { moveNodes } from './nodes'
+import { type Edit, moveNodes } from './nodes'
 import { spliceExistingNode, splicePortsOfNode } from './splice'
 
 /**
@@ -11,7 +11,7 @@ import { spliceExistingNode, splicePortsOfNode } from './splice'
  * workflow’s only loose end. A write or a message ends the flow, so a brick that tests or changes its value goes before it, and another
  * write or message goes beside one that has no outputs. `after` is the brick that it now follows.
  */
-export function joinFlow(context: GraphContext, id: string, selected: string | undefined): { graph: Graph; after?: string } {
+export function joinFlow(context: GraphContext, id: string, selected: string | undefined): Edit & { after?: string } {
   const { graph, catalogue } = context
   const brick = brickAt(context, id)
   const anchor = brick && (selected ?? looseEndFor(context, id, brick))
@@ -44,10 +44,10 @@ function looseEndFor(context: GraphContext, id: string, brick: Brick): string | 
   return isOutput(brick) && brickAt(context, only.id)?.kind === 'trigger' ? undefined : only.id
 }
 
-function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end: string): { graph: Graph; after: string } | undefined {
+function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end: string): (Edit & { after: string }) | undefined {
   const wire = testedWireOf(graph, views, end)
   const through = wire && splicePortsOfNode(graph, id, wire, views, catalogue)
-  return through && { graph: spliceExistingNode(graph, id, wire, through).graph, after: wire.from.node }
+  return through && { ...spliceExistingNode(graph, id, wire, through), after: wire.from.node }
 }
 
 /** Returns where a brick without outputs gets its condition from, or else its value. */

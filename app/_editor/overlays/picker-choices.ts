@@ -125,9 +125,9 @@ function addBefore(
   settings: GraphNode['config'],
 ): Edit {
   const added = addNode(graph, brick, positionForPort(brick, port, ['right', 'bottom'], at), settings)
-  const wired = connect(added.graph, { node: added.id, port }, to).graph
   const start = brick.kind === 'observe' ? startOf(graph, catalogue) : undefined
-  return { ...added, graph: start ? connect(wired, start, { node: added.id, port: 'run' }).graph : wired }
+  const started = start ? connect(added.graph, start, { node: added.id, port: 'run' }).graph : added.graph
+  return { ...added, graph: started, pendingWire: { from: { node: added.id, port }, to } }
 }
 
 /** Returns the position that puts a brick’s port at a point. */

@@ -4,6 +4,7 @@ import type { Brick } from '@/bricks/kit'
 import type { Graph, GraphNode } from '@/engine/core'
 import { userInputCount } from '../canvas/focus-brick'
 import { withBricks, withPreset } from '../catalogue/load-bricks'
+import { addWired } from '../conditions/draw-wire'
 import { joinFlow } from '../edit/join-flow'
 import { freePosition, placeBeside } from '../edit/layout/place-next'
 import { addNode } from '../edit/nodes'
@@ -34,9 +35,9 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
       const mustWait = selectedNode !== undefined && !state.compiled.views[selectedNode.id]
       const joined: ReturnType<typeof join> = mustWait || more.length > 0 ? { graph: added } : join(added)
       state.endUndoStep()
-      state.add({ graph: joined.graph, selection: [id] })
+      addWired(store, { ...joined, selection: [id] })
       state.set({ aside: 'brick' })
-      if (mustWait) withBricks(store, [], () => store.getState().add((now) => ({ graph: join(now).graph })))
+      if (mustWait) withBricks(store, [], () => addWired(store, join(store.getState().history.present)))
       state.announce(editorTexts.palette.added(brick.title, joined.after))
       const since = userInputCount()
       whenCanvasReady(store, (canvas) => {

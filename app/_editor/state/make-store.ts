@@ -72,7 +72,11 @@ export function makeStore(
       if (expandGraph(get().history.present).graph.nodes.length <= SYNC_COMPILE_MAX_BRICKS) compileNow()
       else timer = setTimeout(compileNow, COMPILE_DEBOUNCE_MS)
     }
-    const plumber = makePlumber(get, plumbing, (present) => show({ ...get().history, present }))
+    const plumber = makePlumber(get, plumbing, (present) => {
+      const { history } = get()
+      show({ ...history, present })
+      noticeWeakenedWrites(store, history.past.at(-1) ?? history.present)
+    })
     /** Goes to another point in the history, where no plumbing is owed. */
     function travel(history: History) {
       plumber.cancel()

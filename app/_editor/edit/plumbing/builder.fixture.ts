@@ -1,10 +1,11 @@
 import { bricks } from '@/bricks'
 import { compile, type Graph, type GraphNode, newestBrick, type PortRef } from '@/engine/core'
+import { addWired, drawWire } from '../../conditions/draw-wire'
 import { createEditorStore, type EditorStore } from '../../state/store'
 import { setNamed } from '../config'
 import { joinFlow } from '../join-flow'
 import { freePosition } from '../layout/place-next'
-import { addNode, connect, removeNodes } from '../nodes'
+import { addNode, removeNodes } from '../nodes'
 
 function portAt(text: string): PortRef {
   const [node = '', port = ''] = text.split('.')
@@ -27,7 +28,7 @@ export function builderOf(graph?: Graph, store: EditorStore = createEditorStore(
     add(brick: string, config: GraphNode['config'] = {}) {
       const { graph, id } = added(brick, config)
       const { compiled, catalogue, selection } = state()
-      state().add({ graph: joinFlow({ graph, views: compiled.views, catalogue }, id, [...selection][0]).graph, selection: [id] })
+      addWired(store, { ...joinFlow({ graph, views: compiled.views, catalogue }, id, [...selection][0]), selection: [id] })
       return builder
     },
     /** Drops a brick on a free place. */
@@ -40,7 +41,7 @@ export function builderOf(graph?: Graph, store: EditorStore = createEditorStore(
       return builder
     },
     wire(from: string, to: string) {
-      state().add(connect(present(), portAt(from), portAt(to)))
+      drawWire(store, { from: portAt(from), to: portAt(to) })
       return builder
     },
     remove(id: string) {
