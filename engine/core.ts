@@ -98,6 +98,7 @@ export { MAX_SIGN_IN_MS, verifySignIn } from './protocol/deploy/verify-sign-in'
 export { type GivenNames, givenNamesInDrawing, nameBricks, withBrickNames, withBrickTitles } from './protocol/evaluate/brick-titles'
 export type { StepTrace } from './protocol/evaluate/evaluate'
 export { rewordFault } from './protocol/evaluate/reword-fault'
+export { wireName } from './protocol/evaluate/wire-name'
 export { workflowFactsOf } from './protocol/evaluate/workflow-facts'
 export { backupCommand } from './protocol/health/checklist/backup-command'
 export {

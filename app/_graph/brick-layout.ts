@@ -65,11 +65,16 @@ export interface UsedPorts {
   outputs: readonly string[]
 }
 
+/** The compiler’s view of a brick. `firstRow` says what follows from the whole graph, such as how often a call happens. */
+export interface CardView extends NodeView {
+  firstRow?: BrickRow | undefined
+}
+
 /** Computes a brick’s layout. `view` is the compiler’s view of the brick, and `ran` adds the footer with the last run’s outcome. */
 export function brickLayoutOf(
   node: GraphNode,
   brick: Brick | undefined,
-  view: NodeView | undefined,
+  view: CardView | undefined,
   used: UsedPorts,
   ran: boolean,
 ): BrickLayout {
@@ -96,7 +101,7 @@ export function brickLayoutOf(
   })
   const description = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
   const settingRows = brick ? cardRows(node, brick, [...inlineValueRows, ...fromConfig(brick.editor?.rows, [])], description) : []
-  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : settingRows
+  const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : [...(view?.firstRow ? [view.firstRow] : []), ...settingRows]
   const inputs = [
     ...Object.entries(nodeView?.inputs ?? {}).map(([id, port]) => ({
       id,

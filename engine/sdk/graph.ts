@@ -92,6 +92,8 @@ export interface Graph {
     notes?: { id: string; text: string; position: Position; size: { width: number; height: number }; colour: Colour }[]
     groups?: { id: string; name: string; colour: Colour; nodes: string[]; collapsed?: true }[]
     pins?: Record<string, Record<string, Json>>
+    /** The calls and messages for which the editor still asks how often they happen. */
+    unanswered?: string[]
     parameters?: Parameter[]
     definitions?: CustomBrickDefinition[]
   }

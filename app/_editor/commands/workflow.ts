@@ -1,6 +1,7 @@
 import { explainNoBacktest } from '@/engine/core'
 import { graphFile } from '../../_client/graph-file'
 import { loadCode } from '../../_ui/load-code'
+import { askBeforeDeploy } from '../frequency/ask-before-deploy'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 
@@ -59,6 +60,7 @@ export const deploy = defineCommand({
   menus: ['workflow'],
   when: (context) => deployDisabledReason(context) ?? true,
   run: ({ state, shell }) => {
+    if (askBeforeDeploy(state)) return
     // A template that was opened but not edited must be saved as a workflow before it is deployed.
     shell.saveNow()
     state.set({ overlay: { kind: 'deploy' } })

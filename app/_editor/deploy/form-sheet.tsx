@@ -13,6 +13,7 @@ import { bricks } from '@/bricks'
 import { contentOf } from '@/engine/analysis/consequences'
 import { catalogueOf, type Graph, graphSchema, readBundle, usesDemoData } from '@/engine/core'
 import type { ApplySettings } from '../backtest/backtest-sheet'
+import { FrequencySection } from '../frequency/frequency-section'
 import { isUntitled } from '../save/is-untitled'
 import { AdvancedSection } from './advanced/advanced-section'
 import { placeOfConsumer, splitChainSettings } from './advanced/fold'
@@ -283,6 +284,7 @@ export function FormSheet(props: FormSheetProps) {
               problem={quoteProblem}
             />
           )}
+          <FrequencySection graph={graph} />
           <CallsSection graph={graph} payloads={lastDryRun.calls} />
           {!isReplacing && focus !== 'operators' && runBy}
           {quote && isQuoted && <TimingSection timing={quote.timing} graph={graph} onEdit={props.onEdit} />}

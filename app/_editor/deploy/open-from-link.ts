@@ -1,5 +1,6 @@
 import { toast } from '@/app/_ui/overlays/toast'
 import { backtestDisabledReason, deployDisabledReason } from '../commands/workflow'
+import { askBeforeDeploy } from '../frequency/ask-before-deploy'
 import type { EditorStore } from '../state/store'
 
 const texts = {
@@ -15,8 +16,8 @@ export function openLinkedSheet(store: EditorStore, kind: 'deploy' | 'backtest')
   const state = store.getState()
   const disabledReason = kind === 'deploy' ? deployDisabledReason : backtestDisabledReason
   const refusal = state.readOnly ? texts.readOnly : disabledReason({ graph: state.history.present, state })
-  if (refusal === undefined) state.set({ overlay: { kind } })
-  else toast.warn(texts.refused[kind], { text: refusal, durationMs: 20_000 })
+  if (refusal !== undefined) toast.warn(texts.refused[kind], { text: refusal, durationMs: 20_000 })
+  else if (kind !== 'deploy' || !askBeforeDeploy(state)) state.set({ overlay: { kind } })
   const url = new URL(location.href)
   if (!url.searchParams.has(kind) || (refusal === undefined && url.searchParams.has('live'))) return
   url.searchParams.delete(kind)

@@ -78,7 +78,8 @@ it.each(readdirSync(TEMPLATES).filter((file) => file.endsWith('.json')))('leaves
     if (!brick || !graph.wires.some(({ to }) => to.node === node.id)) continue
     const phrase = brick.summaryPhrase?.(readSettings(brick, node.config).data ?? {})
     expect(phrase, `${node.id} has no phrase`).toBeDefined()
-    for (const part of phrase?.split(/eip155:\d+/) ?? []) expect(summary).toContain(part)
+    // A call’s condition starts its sentence, and names the value in place of “it”.
+    for (const part of phrase?.split(/eip155:\d+|^if it(?= )/) ?? []) expect(summary).toContain(part)
   }
 })
 

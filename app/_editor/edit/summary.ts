@@ -3,6 +3,8 @@ import { type Brick, lacksRequiredSetting, readSettings } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chains/chain-names'
 import { FAILURE_OUTPUTS } from '@/bricks/kit/definition/write-result'
 import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
+import { answerPhrase } from '../frequency/answers'
+import { withSubject } from '../frequency/condition-subject'
 import type { Compiled } from '../state/compiled'
 import { cardTexts } from '../texts/cards'
 
@@ -16,6 +18,12 @@ interface Step {
   inputs: readonly Wire[]
 }
 
+/** What a branch does. `condition` is set if the sentence can start with it, because it governs all of `acts`. */
+interface Branch {
+  condition?: string
+  acts: string
+}
+
 /**
  * The “In words” summary: one sentence for each worker’s steps, one for the agreement, and one for each branch after it. A branch names every
  * step and condition on the way to its write, effect or Stop. Bricks that lead to none of these are left out.
@@ -23,7 +31,7 @@ interface Step {
 export function summariseGraph(
   canvasGraph: Graph,
   catalogue: Catalogue,
-  { views: outer, result }: Pick<Compiled, 'views' | 'result'>,
+  { views: outer, result, answers }: Pick<Compiled, 'views' | 'result' | 'answers'>,
   n: number,
   nameChain = chainName,
 ): string[] {
@@ -45,7 +53,7 @@ export function summariseGraph(
   const guards = new Set(graph.wires.filter(isSignal).map(({ from }) => from.node))
 
   /** The conditions that a step waits for, including those that the conditions themselves wait for. */
-  function conditionOf({ inputs }: Step, seen = new Set<string>()): string {
+  function conditionOf({ inputs }: Step, seen = new Set<string>(), wording = ({ phrase }: Step) => phrase): string {
     const own: string[] = []
     const earlier: string[] = []
     const signals = inputs.filter(isSignal)
@@ -56,9 +64,9 @@ export function summariseGraph(
       const results =
         port === source.brick.settle?.outcomePort ? 'delivered” or “failed' : FAILURE_OUTPUTS.includes(port) ? 'failed' : 'delivered'
       if (source.brick.kind === 'settle') own.push(texts.on(results))
-      else if (isCondition(source.phrase)) {
-        if (isSignal(wire)) own.push(port === 'false' ? source.phrase.replace(/^\w+/, 'unless') : source.phrase)
-        if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node)))
+      else if (isCondition(source.phrase) || source.brick.state?.writesOnce) {
+        if (isSignal(wire) && isCondition(source.phrase)) own.push(port === 'false' ? negate(wording(source)) : wording(source))
+        if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node), wording))
       } else if (isSignal(wire) && (signals.length > 1 || hasManySignals(node))) {
         // “Continue if it is new” already says when the next step runs.
         if (signals.length > 1 || port !== 'pass' || !source.phrase.startsWith('continue')) own.push(texts.on(port))
@@ -77,6 +85,22 @@ export function summariseGraph(
     return [isOutput(brick) ? `${action}${isCondition(condition) ? ',' : ''} ${condition}` : `(${condition}) ${action}`]
   }
 
+  /** Describes a branch, and how often its call happens. */
+  function describeBranch(branch: readonly Step[]): Branch {
+    const last = branch.at(-1)
+    const call = branch.find(({ id }) => answers?.has(id))
+    const answer = call && answers?.get(call.id)
+    if (!call || !answer || call.phrase === '') return { acts: join(phrases(branch)) }
+    // The answer already says what Only once does.
+    const stated = answer.kind === 'once' || answer.kind === 'on_change' ? answer.governors : []
+    const others = branch.filter((step) => step !== call && !(stated.includes(step.id) && step.brick.state?.writesOnce))
+    const condition = conditionOf(call, new Set(), (step) => withSubject(step, graph, catalogue))
+    const frequency = answerPhrase(answer, isCondition(condition))
+    if (call === last && isCondition(condition) && phrases(others).length === 0) return { condition, acts: `${call.phrase}, ${frequency}` }
+    const [before, after] = [others.filter((step) => branch.indexOf(step) < branch.indexOf(call)), branch.slice(branch.indexOf(call) + 1)]
+    return { acts: join([...phrases(before), `${describe(call).join('')}, ${frequency}`, ...phrases(after)]) }
+  }
+
   const all = [...steps.values()]
   const phrases = (some: readonly Step[]) => countRepeats(some.flatMap(describe))
   const isOrdinary = ({ brick }: Step) => brick.kind !== 'trigger' && brick.kind !== 'agree'
@@ -84,16 +108,19 @@ export function summariseGraph(
   const head = phrases(all.filter((step) => isOrdinary(step) && !isOutput(step.brick) && views[step.id]?.part === 'head'))
   const agree = [...new Set(all.filter(({ brick }) => brick.kind === 'agree').flatMap(describe))]
   const tail = all.filter((step) => isOutput(step.brick) || (isOrdinary(step) && views[step.id]?.part === 'tail'))
-  const branches = countRepeats(
-    branchesOf(tail)
-      .map((branch) => join(phrases(branch)))
-      .filter(Boolean),
-  )
+  const described = branchesOf(tail)
+    .map(describeBranch)
+    .filter(({ acts }) => acts !== '')
+  const branches = countRepeats(described.map(({ condition, acts }) => (condition ? `${capitalise(condition)}, they ${acts}` : acts)))
+  const sentenceOf = (branch: string, at: number) => {
+    if (startsWithCondition(branch)) return `${branch}.`
+    return at === 0 ? texts.after(branch) : `They also ${branch}.`
+  }
   const first = [trigger && `${capitalise(trigger)},`, texts.workers(n), texts.each(head.length > 0 ? join(head) : texts.checkTrigger)]
   return [
     ...(trigger || head.length > 0 ? [`${first.filter(Boolean).join(' ')}.`] : []),
     ...(agree.length > 0 ? [texts.together(join(agree), quorumOf(n).q, n)] : []),
-    ...branches.map((branch, at) => (at === 0 ? texts.after(branch) : `They also ${branch}.`)),
+    ...branches.map(sentenceOf),
     ...tables.flatMap(({ node, definition, nodes }) => (laterRows.has(node.id) ? [] : texts.repeats(definition.name, nodes.length - 1))),
   ].map((sentence) => sentence.replace(/\b(?:eip155:\d+|polkadot:[0-9a-f]{32})/g, nameChain))
 }
@@ -197,6 +224,8 @@ function phraseOf(describeBrick: () => string | undefined): string | undefined {
 
 /** True for a phrase that is only a condition. “If it failed, take another branch” is a step. */
 const isCondition = (phrase: string): boolean => /^(if|when|unless)\b/.test(phrase) && !phrase.includes(', ')
+const startsWithCondition = (sentence: string): boolean => /^(If|When|Unless)\b/.test(sentence)
+const negate = (condition: string): string => condition.replace(/^\w+/, 'unless')
 const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 const join = (phrases: readonly string[]): string =>
   phrases.length < 2 ? (phrases[0] ?? '') : `${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1)}`

@@ -2,7 +2,7 @@
 export const FIELD_MARK = 'data-field'
 
 const CONTROLS =
-  'input, textarea, [contenteditable=true], select, [role=combobox], [role=switch], [role=checkbox], [role=radio], button:not([data-field-action])'
+  'input:not([data-field-action]), textarea, [contenteditable=true], select, [role=combobox], [role=switch], [role=checkbox], [role=radio], button:not([data-field-action])'
 
 /** Focuses the named field of the form, or else its first field. Returns false if no field is visible. */
 export function focusField(root: ParentNode, name?: string): boolean {

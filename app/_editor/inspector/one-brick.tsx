@@ -29,6 +29,7 @@ import { TypedInputs, typedInputOf } from './typed-inputs'
 import { useBrickEnvironment } from './use-brick-environment'
 
 const BrickCalls = lazyComponent(() => import('./brick-calls').then((module) => module.BrickCalls), { rare: true })
+const FrequencyQuestion = lazyComponent(() => import('../frequency/frequency-question').then((module) => module.FrequencyQuestion))
 const InstancePanel = lazyComponent(() => import('./instance/instance-panel').then((module) => module.InstancePanel), { rare: true })
 
 /** The settings, problems and data of one brick, once its definition has loaded. */
@@ -98,6 +99,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
         )}
       </header>
       <RunFailure node={node.id} />
+      {(brick?.settle || brick?.effect) && <FrequencyQuestion node={node.id} />}
       {brick && definition ? (
         <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
       ) : (

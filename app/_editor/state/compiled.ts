@@ -1,5 +1,6 @@
 import { type Catalogue, type CompileResult, compile, type Diagnostic, type Graph, type NodeView } from '@/engine/core'
 import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
+import { type Answers, answersOf, openQuestionsOf, withAnswerRows } from '../frequency/answers'
 import { listProblems, type Problem } from './problems'
 
 /** The compiler’s result for the current graph. */
@@ -9,6 +10,8 @@ export interface Compiled {
   ready?: ReadyPart | undefined
   /** The compiler’s view of each brick, with its ports. A brick whose settings are temporarily invalid keeps its previous ports. */
   views: Readonly<Record<string, NodeView>>
+  /** How often each call and message happens. */
+  answers?: Answers
   /** What the editor shows of the compiler’s findings, in the order of the flow. */
   problems: readonly Problem[]
   /** The highest severity among each brick’s diagnostics. */
@@ -30,10 +33,13 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   const worst = new Map<string, Diagnostic['severity']>()
   for (const { node, severity } of result.diagnostics) if (node !== undefined && worst.get(node) !== 'error') worst.set(node, severity)
   const ready = readyPartOf(graph, catalogue, result)
-  return { result, ready, views, problems: listProblems(graph, catalogue, result.diagnostics), worst }
+  const answers = answersOf(graph, catalogue)
+  const problems = listProblems(graph, catalogue, result.diagnostics, openQuestionsOf(answers))
+  return { result, ready, views: withAnswerRows(views, answers), answers, problems, worst }
 }
 
 export * as presets from '../catalogue/presets'
 export { plumb } from '../edit/plumbing/plumb'
+export { keepGuardsLast } from '../frequency/set-frequency'
 export { withoutTestedRanges } from '../source/list/without-tested-ranges'
 export { compilesIdentically } from './compiles-identically'

@@ -10,6 +10,7 @@ export function compilesIdentically(a: Graph, b: Graph): boolean {
     a.meta.definitions === b.meta.definitions &&
     a.meta.parameters === b.meta.parameters &&
     a.meta.targets === b.meta.targets &&
+    a.meta.unanswered === b.meta.unanswered &&
     a.nodes.length === b.nodes.length &&
     a.nodes.every((node, at) => {
       const other = b.nodes[at]

@@ -1,9 +1,7 @@
 import { loadCode } from '../../_ui/load-code'
-import type { Compiled, compileGraph, plumb, presets, withoutTestedRanges } from './compiled'
+import type { Compiled, compileGraph, keepGuardsLast, plumb, presets, withoutTestedRanges } from './compiled'
 
-let loaded:
-  | { compileGraph: typeof compileGraph; plumb: typeof plumb; presets: typeof presets; withoutTestedRanges: typeof withoutTestedRanges }
-  | undefined
+let loaded: typeof import('./compiled') | undefined
 
 /** Returns the compiler, if it has loaded. An empty canvas does not need it, so it loads together with the first brick definitions. */
 export const loadedCompiler = (): typeof compileGraph | undefined => loaded?.compileGraph
@@ -16,6 +14,9 @@ export const loadedPlumbing = (): typeof plumb | undefined => loaded?.plumb
 
 /** Returns the edit that drops proposed ranges before a Condition, if it has loaded. */
 export const loadedRangeRule = (): typeof withoutTestedRanges | undefined => loaded?.withoutTestedRanges
+
+/** Returns the rule that keeps Only once behind a call’s conditions, if it has loaded. */
+export const loadedGuardRule = (): typeof keepGuardsLast | undefined => loaded?.keepGuardsLast
 
 export async function loadCompiler(): Promise<void> {
   loaded ??= await loadCode(() => import('./compiled'))
@@ -42,6 +43,7 @@ export const EMPTY_COMPILED: Compiled = {
     nodes: {},
   },
   views: {},
+  answers: new Map(),
   problems: [],
   worst: new Map(),
 }

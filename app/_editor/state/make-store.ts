@@ -7,6 +7,7 @@ import { noticeWeakenedWrites, withdrawOutdatedNotice } from '../conditions/weak
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { moveParts } from '../edit/layout/move-parts'
 import { keysIn } from '../edit/parts'
+import { followFrequencies } from '../frequency/follow-edit'
 import { compilesIdentically } from './compiles-identically'
 import { initialDryRunState } from './dry-run'
 import type { EditorState, EditorStore } from './editor-state'
@@ -111,7 +112,7 @@ export function makeStore(
       commit: (edit, merge) => {
         if (readOnly) return
         const { history } = get()
-        const { graph: edited, selection } = typeof edit === 'function' ? edit(history.present) : edit
+        const { graph: edited, selection } = followFrequencies(get(), typeof edit === 'function' ? edit(history.present) : edit)
         const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
         if (next) show(record(history, next, now(), merge), selection)
         plumber.noteEdit(history.present, merge)

@@ -30,7 +30,7 @@ export const cardTexts = {
   zoneNotes: {
     worker: (n: number) => `runs on ${n} workers`,
     agreed: (q: number) => `one value from at least ${q}`,
-    chain: () => 'once',
+    chain: () => 'for the whole committee',
   },
   inWords: 'In words',
   sentences: {

@@ -53,9 +53,15 @@ async function deploy(nodes: Nodes, wires: string, { isWorking = false, operator
   }
   const after = <Result>(read: () => Promise<Result>) => expect.poll(() => step().then(read), { timeout: 60_000 })
   const newest = async () => (await queue.runs()).at(-1)
+  const finalized = new Set<bigint | null>([null])
+  /** Makes each mined write final, fast-forwards the engine’s wait for that, and describes the runs that have not ended. */
   async function finalize() {
-    await installation.node?.finalize()
-    return (await queue.runs()).every(({ endedMs }) => endedMs !== null)
+    const active = (await queue.runs()).filter(({ endedMs }) => endedMs === null)
+    const blocks = (await Promise.all(active.map(({ id }) => deps.store.settlements(id)))).flat().map(({ blockNumber }) => blockNumber)
+    if (blocks.some((block) => !finalized.has(block))) await installation.node?.finalize()
+    for (const block of blocks) finalized.add(block)
+    await coordinator.clock.advance(2_000)
+    return active.map(({ number, status, reason }) => `${number} ${status} ${reason}`)
   }
   async function start(value: number | undefined) {
     rainfall = value
@@ -77,7 +83,7 @@ async function deploy(nodes: Nodes, wires: string, { isWorking = false, operator
       }
     },
     /** Makes blocks final until every run has ended. */
-    settle: () => after(finalize).toBe(true),
+    settle: () => after(finalize).toEqual([]),
     async expire() {
       await pass(VALIDITY_MS + 120_000)
       await installation.node?.finalize()
@@ -126,14 +132,18 @@ test('a call that has expired beside a feed stays an open item until the owner h
   expect([await job.paid(), await job.shows(), await openItems(job)]).toEqual([[60], [60, 61, 62], []])
 })
 
-test('Send again, the engine’s retry and the next run together call once', async () => {
-  const job = await deploy({ once: ['once'], pay: call }, BEHIND_ONCE)
+test.each([
+  ['alone', {}, ''],
+  ['beside a feed', feed, ' agree.value>out.value'],
+])('Send again, the engine’s retry and the next run together call once, %s', async (_, nodes, wires) => {
+  const job = await deploy({ ...nodes, once: ['once'], pay: call }, `${BEHIND_ONCE}${wires}`)
   await job.rain(60)
+  await job.settle()
   await job.fix()
   await installation.engine.resendReports(installation.owner.key, (await job.runs())[0].id)
+  await job.start(61)
   await job.settle()
-  await job.rain(61)
-  expect([await job.paid(), (await job.runs()).map(({ status }) => status)]).toEqual([[60], ['settled', 'skipped']])
+  expect([await job.paid(), (await job.runs())[0].status, await openItems(job)]).toEqual([[60], 'settled', []])
 })
 
 test('the next run makes a workflow’s only call once the failed one has expired', async () => {
@@ -161,18 +171,23 @@ test('two calls under one Condition each keep their own frequency, while one of 
   expect([await job.paid(), await job.paidOther(), await openItems(job)]).toEqual([[60], [60, 70], []])
 })
 
-test('a message is sent once although the call beside it fails', async () => {
+const readsChain: Nodes = { balance: ['evm-read', { chain: CHAIN, mode: 'balance', account: `0x${'12'.repeat(20)}`, block: 'latest' }] }
+
+test.each([
+  ['does not wait', {}, ''],
+  ['waits, because it reads the called chain', readsChain, ' trigger.run>balance.run'],
+])('a message is sent once although the call beside it fails, if the next run %s', async (_, nodes, wires) => {
+  messages.length = 0
   const job = await deploy(
-    { once: ['once'], tell: ['notify', { url: hook.origin, message: 'It rains.' }], pay: call },
-    'above.true>once.run once.pass>tell.run above.true>pay.run agree.value>pay.value',
+    { ...nodes, once: ['once'], tell: ['notify', { url: hook.origin, message: 'It rains.' }], pay: call },
+    `above.true>once.run once.pass>tell.run above.true>pay.run agree.value>pay.value${wires}`,
     { operators: [] },
   )
   await job.rain(60)
   await job.settle()
   await job.expire()
   await job.fix()
-  await job.rain(61, 62)
-  await job.settle()
+  for (const value of [61, 62]) await job.start(value).then(job.settle)
   expect([messages.length, await job.paid()]).toEqual([1, [61, 62]])
 })
 
@@ -181,7 +196,7 @@ test('an upgrade from version 1 to version 2 keeps the state', async () => {
   const job = await deploy({ once: ['once', {}, 1], pay: call }, byValue, { isWorking: true })
   await job.start(60)
   await job.settle()
-  await job.upgrade(rainGraph({ once: ['once'], pay: call }, BEHIND_ONCE))
+  await job.upgrade({ ...rainGraph({ once: ['once'], pay: call }, BEHIND_ONCE), name: 'A feed' })
   await job.rain(61)
   expect([await job.paid(), (await job.runs()).at(-1)]).toMatchObject([[60], { version: 2, status: 'skipped' }])
 })

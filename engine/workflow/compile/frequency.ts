@@ -11,6 +11,8 @@ export interface Frequency {
   kind: 'every_run' | 'on_change' | 'once' | 'governed'
   /** The bricks before it that use earlier runs to decide whether it happens, such as Dedupe or Only once. */
   governors: readonly string[]
+  /** Whether one of them is a brick such as Only once. */
+  hasGuard: boolean
   /** Whether a Condition or a Switch decides on it. */
   hasCondition: boolean
   /** Whether anything may skip it in a run that succeeds. That includes a missing value and a Stop. */
@@ -53,6 +55,7 @@ export function frequenciesOf(graph: Graph, catalogue: Catalogue): ReadonlyMap<s
       const frequency: Frequency = {
         kind: kindOf(step, steps),
         governors: [...step.governors].map(({ id }) => id),
+        hasGuard: [...step.governors].some(({ brick }) => brick.state?.writesOnce),
         hasCondition: step.conditions.size > 0,
         isConditional: canStop || mayBeSkipped,
         needsChoice: isRecurring && !isWorkOfItsOwn,

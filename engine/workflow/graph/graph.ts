@@ -7,7 +7,7 @@ export const GRAPH_FORMAT = 'phat.graph/1'
 export const GRAPH_FORMAT_2 = 'phat.graph/2'
 /** The format of a graph with a custom brick that is repeated for the rows of a table. */
 const GRAPH_FORMAT_3 = 'phat.graph/3'
-/** The format of a graph in which a brick has a name. */
+/** The format of a graph in which a brick has a name, or a question that is still open. */
 const GRAPH_FORMAT_4 = 'phat.graph/4'
 /** The formats that this release reads, oldest first. */
 export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3, GRAPH_FORMAT_4] as const
@@ -184,6 +184,9 @@ export const graphSchema = z.strictObject({
       description:
         'Reader, or hash of an entry of Sources → the response on which it was confirmed. Never part of a bundle or a share link.',
     }),
+    unanswered: z.array(nodeId).max(MAX_NODES).exactOptional().meta({
+      description: 'The calls and messages for which the editor still asks how often they happen. Never part of a bundle or a share link.',
+    }),
     parameters: z.array(parameterSchema).max(MAX_PARAMETERS).exactOptional(),
     definitions: z
       .array(definitionSchema)
@@ -215,8 +218,9 @@ export const emptyGraph = (name = 'Untitled'): Graph => ({
 })
 
 /** Returns a graph that is safe to share. Pins and confirmed responses are removed, because they may have been fetched with a secret. */
-export function withoutPins({ meta: { pins: _pins, samples: _samples, ...meta }, ...graph }: Graph): Graph {
-  return { ...graph, meta }
+export function withoutPins({ meta: { pins: _pins, samples: _samples, unanswered, ...meta }, ...graph }: Graph): Graph {
+  // The editor’s open questions are for the author alone.
+  return unanswered ? withOldestFormat({ ...graph, meta }) : { ...graph, meta }
 }
 
 /** Sets a graph’s parameters and definitions, and its format to the oldest that can hold them. Empty lists are left out. */
@@ -240,9 +244,9 @@ export function withOldestFormat(graph: Graph): Graph {
   return format === graph.format ? graph : { ...graph, format }
 }
 
-function oldestFormatOf({ nodes, meta: { parameters = [], definitions = [] } }: Graph): Graph['format'] {
+function oldestFormatOf({ nodes, meta: { parameters = [], definitions = [], unanswered } }: Graph): Graph['format'] {
   const hasName = ({ name }: GraphNode) => name !== undefined
-  if (nodes.some(hasName) || definitions.some((definition) => definition.nodes.some(hasName))) return GRAPH_FORMAT_4
+  if (unanswered || nodes.some(hasName) || definitions.some((definition) => definition.nodes.some(hasName))) return GRAPH_FORMAT_4
   if (definitions.some(({ repeat }) => repeat)) return GRAPH_FORMAT_3
   return parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT
 }

@@ -1,5 +1,6 @@
 import { Fault } from '@/bricks/kit'
 import { type Graph, MAX_NODES, MAX_PARAMETERS, withReusables } from '@/engine/core'
+import { mergeUnanswered } from '../../frequency/unanswered'
 import { mergeSamples } from '../../source/samples'
 import { same } from '../same'
 import { map, mergeBricks, mergePins, mergeTargets, mergeWires } from './merge-bricks'
@@ -45,6 +46,7 @@ function mergeEdits(edits: ThreeWay<Graph>, collector: ConflictCollector): Graph
   const text = (key: 'name' | 'summary', threeWay: ThreeWay<string>) =>
     pick(threeWay, () => collector.decide({ key, kind: key, ...threeWay }))
   const pins = mergePins(graphs, collector)
+  const unanswered = mergeUnanswered(graphs)
   const notes = mergeNotes(graphs, collector)
   const groups = mergeGroups(graphs, collector)
   const graph: Graph = {
@@ -68,6 +70,7 @@ function mergeEdits(edits: ThreeWay<Graph>, collector: ConflictCollector): Graph
       ...(notes === undefined ? {} : { notes }),
       ...(groups === undefined ? {} : { groups }),
       ...(pins === undefined ? {} : { pins }),
+      ...(unanswered.length > 0 && { unanswered }),
     },
   }
   const parameters = mergeParameters(withDefaults, graph.nodes, collector)

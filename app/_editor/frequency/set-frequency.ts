@@ -1,0 +1,135 @@
+import {
+  type Catalogue,
+  expandGraph,
+  type Frequency,
+  findBrick,
+  frequenciesOf,
+  type Graph,
+  type GraphNode,
+  newestBrick,
+  outermostId,
+  type PortRef,
+  type Wire,
+} from '@/engine/core'
+import { startOf } from '../edit/add-after'
+import { avoidOverlap } from '../edit/layout/avoid-overlap'
+import { addNode, connect, moveNodes, removeNodes, samePort } from '../edit/nodes'
+import { withUnanswered } from './unanswered'
+
+/** The answers that the user can choose. `every_run` leaves other bricks, such as Dedupe, to decide. */
+export type Choice = Exclude<Frequency['kind'], 'governed'>
+
+/** The brick that limits a call, which is called its guard here. Its definition must have loaded. */
+export const GUARD_BRICK = 'once'
+/** The distance from the top of a guard to the top of its call, with room for the wire and a zone’s caption, px. */
+const GUARD_STEP = 184
+
+/**
+ * Builds, changes or removes the Only once before a call, and closes its question. The guard keeps its id, under which its state is stored.
+ * Returns undefined if that would drop a condition, change another call, or not give the answer.
+ */
+export function setFrequency(graph: Graph, catalogue: Catalogue, call: string, choice: Choice): Graph | undefined {
+  const before = frequenciesOf(graph, catalogue)
+  function givesAnswer(candidate: Graph): boolean {
+    const after = frequenciesOf(candidate, catalogue)
+    const keepsOthers = [...before].every(([id, { kind }]) => id === call || kind === 'governed' || after.get(id)?.kind === kind)
+    if (choice !== 'every_run') return keepsOthers && after.get(call)?.kind === choice
+    return keepsOthers && after.get(call)?.hasGuard === false
+  }
+
+  const guards = graph.nodes.filter((node) => before.get(call)?.governors.includes(node.id) && isGuard(node, catalogue))
+  const own = guards.find((guard) => outputsBehind(graph, catalogue, guard.id).length === 1)
+  function* candidates(): Generator<Graph | undefined> {
+    yield graph
+    if (own && choice !== 'every_run') yield withSettings(graph, catalogue, own, choice)
+    const unguarded = guards.reduce<Graph | undefined>((now, guard) => now && withoutGuard(now, catalogue, guard.id, call), graph)
+    yield unguarded && choice !== 'every_run' ? withGuard(unguarded, catalogue, call, choice, own) : unguarded
+  }
+  for (const candidate of candidates())
+    if (candidate && givesAnswer(candidate)) return withUnanswered(candidate, graph.meta.unanswered?.filter((id) => id !== call) ?? [])
+  return undefined
+}
+
+/**
+ * Moves a guard back to the end of its call’s conditions, if an edit has put a condition behind it. That condition could not re-arm the
+ * guard, so the call would no longer happen each time its conditions become true.
+ */
+export function keepGuardsLast(before: Graph, after: Graph, catalogue: Catalogue): Graph {
+  if (before.wires === after.wires || !after.nodes.some((node) => isGuard(node, catalogue))) return after
+  const [was, is] = [frequenciesOf(before, catalogue), frequenciesOf(after, catalogue)]
+  const displaced = [...was].filter(([id, { kind }]) => kind === 'on_change' && is.get(id)?.kind === 'governed')
+  return displaced.reduce((graph, [id]) => setFrequency(graph, catalogue, id, 'on_change') ?? graph, after)
+}
+
+const isGuard = ({ brick, version }: GraphNode, catalogue: Catalogue): boolean =>
+  findBrick(catalogue, brick, version)?.state?.writesOnce === true
+
+const settingsFor = (choice: Choice): GraphNode['config'] => (choice === 'on_change' ? { rearm: true } : {})
+
+function withSettings(graph: Graph, catalogue: Catalogue, guard: GraphNode, choice: Choice): Graph {
+  const version = newestBrick(catalogue, guard.brick)?.version ?? guard.version
+  return { ...graph, nodes: graph.nodes.map((node) => (node === guard ? { ...node, version, config: settingsFor(choice) } : node)) }
+}
+
+/** Returns a brick and all that follow it. */
+function downstreamOf({ wires }: Graph, id: string): Set<string> {
+  const found = new Set([id])
+  for (const source of found) for (const { from, to } of wires) if (from.node === source) found.add(to.node)
+  return found
+}
+
+/** Returns the writes, messages and custom bricks that follow a brick, without the steps that only wait for such a write. */
+function outputsBehind(graph: Graph, catalogue: Catalogue, id: string): string[] {
+  const behind = downstreamOf(graph, id)
+  const outputs = expandGraph(graph).graph.nodes.filter(({ brick, version }) => {
+    const kind = findBrick(catalogue, brick, version)?.kind
+    return kind === 'settle' || kind === 'effect'
+  })
+  const ids = outputs.map((node) => outermostId(expandGraph(graph), node.id)).filter((output) => behind.has(output))
+  return ids.filter((output) => !ids.some((other) => other !== output && downstreamOf(graph, other).has(output)))
+}
+
+const sourceOf = ({ wires }: Graph, node: string, port: string): PortRef | undefined =>
+  wires.find(({ to }) => samePort(to, { node, port }))?.from
+
+const isTrigger = (graph: Graph, catalogue: Catalogue, { node }: PortRef): boolean =>
+  graph.nodes.some(({ id, brick, version }) => id === node && findBrick(catalogue, brick, version)?.kind === 'trigger')
+
+/** Leads a call’s wires around a guard, which is removed unless others need it. Undefined if the call would lose one of the guard’s inputs. */
+function withoutGuard(graph: Graph, catalogue: Catalogue, guard: string, call: string): Graph | undefined {
+  const isShared = outputsBehind(graph, catalogue, guard).length > 1
+  const [run, value] = [sourceOf(graph, guard, 'run'), sourceOf(graph, guard, 'value')]
+  const wires = graph.wires.flatMap((wire): Wire[] => {
+    if (wire.from.node !== guard || (isShared && wire.to.node !== call)) return [wire]
+    const from = wire.from.port === 'value' ? value : run
+    return from ? [{ from, to: wire.to }] : []
+  })
+  let bypassed = isShared ? { ...graph, wires } : removeNodes({ ...graph, wires }, new Set([guard])).graph
+  const reachesCall = (output: PortRef) =>
+    bypassed.wires.some(({ from, to }) => samePort(from, output) && downstreamOf(bypassed, to.node).has(call))
+  if (run && !reachesCall(run) && !sourceOf(bypassed, call, 'run')) bypassed = connect(bypassed, run, { node: call, port: 'run' }).graph
+  const keepsInputs = [run, value].every((input) => !input || reachesCall(input) || isTrigger(graph, catalogue, input))
+  return keepsInputs ? bypassed : undefined
+}
+
+/** Puts a guard directly before a call, in the wire that starts it. `former` is the guard whose id and name it takes. */
+function withGuard(graph: Graph, catalogue: Catalogue, call: string, choice: Choice, former: GraphNode | undefined): Graph | undefined {
+  const brick = newestBrick(catalogue, GUARD_BRICK)
+  const start = sourceOf(graph, call, 'run') ?? startOf(graph, catalogue, undefined)
+  const target = graph.nodes.find(({ id }) => id === call)
+  if (!brick || !start || !target) return undefined
+  const { x, y } = target.position
+  const added = addNode(graph, brick, { x, y: y - GUARD_STEP }, settingsFor(choice))
+  const id = former?.id ?? added.id
+  const nodes = added.graph.nodes.map((node) => (node.id === added.id ? { ...node, id, ...(former?.name && { name: former.name }) } : node))
+  const started = connect({ ...added.graph, nodes }, start, { node: id, port: 'run' }).graph
+  const above = { graph: connect(started, { node: id, port: 'pass' }, { node: call, port: 'run' }).graph }
+  const isBelowStart = graph.nodes.some((node) => node.id === start.node && node.position.y < y - GUARD_STEP)
+  if (isBelowStart && avoidOverlap(graph, above, catalogue) === above) return above.graph
+  // Signals run downwards, so the guard takes the place of the call, which moves below it.
+  const positions = new Map([
+    [id, { x, y }],
+    [call, { x, y: y + GUARD_STEP }],
+  ])
+  return avoidOverlap(graph, { ...moveNodes(above.graph, positions), selection: [call] }, catalogue).graph
+}

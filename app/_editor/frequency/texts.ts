@@ -1,0 +1,40 @@
+/** The texts about how often a call or message happens. `by` names the bricks that decide, such as “Dedupe and Rate limit”. */
+export const frequencyTexts = {
+  question: 'How often?',
+  options: {
+    every_run: 'In every run',
+    on_change: 'Each time the condition becomes true',
+    once: 'Only once',
+  },
+  governedOption: (by: string) => `As often as ${by} allows`,
+  hints: {
+    every_run: 'It repeats for as long as the workflow runs.',
+    on_change: 'Again only after the condition has been false.',
+    once: 'Never again after the first time.',
+  },
+  conditionalHint: 'It repeats for as long as the condition holds.',
+  needsCondition: 'Add a Condition before this brick first.',
+  needsRewiring: (by: string) => `First change how ${by} is wired on the canvas.`,
+  nextStep: 'Choose how often this happens.',
+  beforeDeploy: 'Choose how often this happens, then deploy',
+  chosen: (option: string) => `How often: ${option}.`,
+  card: {
+    label: 'How often',
+    open: 'not chosen yet',
+    every_run: 'every run',
+    on_change: 'on becoming true',
+    once: 'only once',
+    governed: (by: string) => `set by ${by}`,
+  },
+  phrases: {
+    open: 'and how often is still to be chosen',
+    everyRun: 'in every run',
+    whileThatHolds: 'in every run in which that holds',
+    whileConditionsHold: 'in every run in which its conditions hold',
+    whenThatBecomesTrue: 'each time that becomes true',
+    on_change: 'each time its condition becomes true',
+    once: 'only once',
+    governed: (by: string) => `as often as ${by} allows`,
+  },
+  sheetTitle: 'How often',
+} as const
