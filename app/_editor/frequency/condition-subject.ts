@@ -1,5 +1,5 @@
 import { readSettings } from '@/bricks/kit'
-import { type BundleStep, type Catalogue, findBrick, type Graph, type Wire, wireName } from '@/engine/core'
+import { type BundleStep, type Catalogue, findBrick, type Graph, graphNodeSchema, type Wire, wireName } from '@/engine/core'
 
 /** Names the value that a condition tests, as a run’s reason does: “if it is above 50” becomes “if rainfall_mm is above 50”. */
 export function withSubject({ phrase, inputs }: { phrase: string; inputs: readonly Wire[] }, graph: Graph, catalogue: Catalogue): string {
@@ -15,7 +15,7 @@ function stepsLeadingTo(last: string, { nodes, wires }: Graph, catalogue: Catalo
   while (!steps.some(({ id }) => id === next)) {
     const node = nodes.find(({ id }) => id === next)
     const brick = node && findBrick(catalogue, node.brick, node.version)
-    const config = brick && readSettings(brick, node.config).data
+    const config = brick && graphNodeSchema.shape.config.safeParse(readSettings(brick, node.config).data).data
     if (!config) break
     const value = wires.find(({ to }) => to.node === node.id && to.port === 'value')?.from
     const part = brick.kind === 'trigger' ? 'trigger' : 'tail'
