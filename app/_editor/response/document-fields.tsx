@@ -31,7 +31,7 @@ export function DocumentFields({ title, origin, ...document }: Omit<ResponseFiel
         </div>
         {!store.getState().readOnly && <p className="text-2xs text-ink-2">{texts.pick}</p>}
       </header>
-      <div className="max-h-96 overflow-y-auto p-1">
+      <div className="max-h-[60dvh] overflow-y-auto p-1">
         <FieldList valueLocation={{ side: 'out', port: document.ports.json, path: [] }} value={tree} picking={picking} />
       </div>
     </section>

@@ -63,7 +63,8 @@ function finish(store: EditorStore, value: PortRef, drop: FieldDrop | undefined)
   endUndoStep()
   select([value.node])
   set({ aside: 'brick' })
-  canvas?.focus(value.node)
+  // A dropped value is where the user is looking, so the view stays.
+  if (!drop) canvas?.focus(value.node)
 }
 
 function wireValue(store: EditorStore, value: PortRef, brick: string): void {

@@ -6,7 +6,7 @@ export const responseTexts = {
   fetching: 'Fetching the response…',
   prompt: 'Press Enter to see the response.',
   needsRun: 'This request depends on other bricks, so Enter starts a dry run up to here.',
-  pick: 'Click a field to make it a value, or drag it to the canvas.',
+  pick: 'Click or drag a field to make it a value.',
   fetchedAt: (time: string) => `fetched ${time}`,
   noUrl: 'Enter a full URL first, such as https://api.example.com/price.',
   confirmSend: (method: string) => `A ${method} request may change something at this address. Every worker also sends it in each run.`,

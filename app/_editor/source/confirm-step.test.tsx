@@ -23,6 +23,12 @@ describe('the step that confirms a source', () => {
     expect(isBlocked(html)).toBe(false)
   })
 
+  it('offers a reader its guessed range and max age, but applies neither', () => {
+    const html = render(JSON.stringify({ rain: 12.4, time: new Date() }), { present: { age: false, range: false, combination: false } })
+    expect(html).toMatch(/Refuse a value that is too old.*Stop a value outside a plausible range/)
+    expect(html).not.toMatch(/An age guard refuses|A range guard refuses/)
+  })
+
   it('offers an absolute spread for a rate near zero, and warns until it is accepted', () => {
     const peers = { quotes: [{ name: 'a', amount: '0.00002' }], spread: { maxSpread: '5' }, unit: undefined }
     const html = render('{"rate":-0.00001}', { peers: { ...peers, canSetSpread: true } })
