@@ -7,7 +7,7 @@ const isAllowedByMessage = new Map<string, boolean>()
 const isPrivateHost = ({ code }: Diagnostic): boolean => code === 'inner_host'
 
 /** Drops the `inner_host` warnings of hosts that the installation is known to allow. */
-export const withoutAllowedHosts = (diagnostics: readonly Diagnostic[]): Diagnostic[] =>
+export const withoutAllowedHosts = <Finding extends Diagnostic>(diagnostics: readonly Finding[]): Finding[] =>
   diagnostics.filter((one) => !(isPrivateHost(one) && isAllowedByMessage.get(one.message)))
 
 /**

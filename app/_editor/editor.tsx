@@ -29,6 +29,7 @@ import type { Saver } from './save/saver'
 import { useLeaveGuard } from './save/use-leave-guard'
 import { useRemoteSync } from './save/use-remote-sync'
 import { EditorProvider, useEditor, useEditorStore } from './state/context'
+import { shownProblems } from './state/shown-problems'
 import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
 import { EditorBar } from './top/editor-bar'
@@ -194,18 +195,22 @@ const sameNames = (before: Graph['nodes'], after: Graph['nodes']): boolean =>
     return other?.id === id && other.brick === brick && other.version === version
   })
 
-/** Announces, after a debounce, that an edit has made the graph invalid or valid again. */
+/** Announces, after a debounce, that an edit has made something wrong, or has completed the workflow. */
 function useProblemAnnouncements() {
-  const errors = useEditor((state) => state.compiled.result.diagnostics.filter(({ severity }) => severity === 'error').length)
+  const news = useEditor((state) => {
+    if (state.compiled.result.ok) return editorTexts.news.compiles
+    const wrong = shownProblems(state).filter(({ kind }) => kind === 'wrong').length
+    return wrong > 0 ? editorTexts.news.problems(wrong) : undefined
+  })
   const announce = useEditor((state) => state.announce)
-  const [before, setBefore] = useState(errors)
+  const [before, setBefore] = useState(news)
   useEffect(() => {
-    if (errors === before) return
+    if (news === before) return
     const timer = setTimeout(() => {
-      setBefore(errors)
-      announce(errors === 0 ? editorTexts.news.compiles : editorTexts.news.problems(errors))
+      setBefore(news)
+      if (news !== undefined) announce(news)
     }, 900)
     return () => clearTimeout(timer)
-  }, [errors, before, announce])
+  }, [news, before, announce])
   useEffect(() => () => ['refused-wire', WEAKENING_TOAST].forEach(toast.dismiss), [])
 }

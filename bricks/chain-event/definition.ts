@@ -61,6 +61,7 @@ export function chainEventAt(version: number, scalesOf: ScalesOf, reader: Litera
     summaryPhrase: (config) =>
       `when ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)} on ${chainName(config.chain)} emits ${signatureName(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
     editor: {
+      fixedPorts: { outputs: Object.keys(LOCATION_PORTS) },
       autoWireHints: { first: 'value', numbersFirst: true, aside: Object.keys(LOCATION_PORTS) },
       subtitle: ({ event, contract }) => `${signatureName(event)} of ${shortenAbiAddress(contract)}`,
       rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Filter', value: whereOf(config) }] : []),

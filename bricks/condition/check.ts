@@ -1,7 +1,7 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
 import { checkComparedText, withoutOptional } from '../kit/comparison'
 import { checkTypedText } from '../kit/typed-text'
-import { type ConditionConfig, isOrder, takesRight } from './config'
+import { type ConditionConfig, isOrder, takesRight, type Version3Config } from './config'
 
 const isAmount = ({ kind }: WireType): boolean => kind === 'decimal' || kind === 'price'
 
@@ -9,6 +9,16 @@ const isAmount = ({ kind }: WireType): boolean => kind === 'decimal' || kind ===
 export const isTextLike = (type: WireType): boolean => ['text', 'bytes', 'address'].includes(withoutOptional(type).kind)
 
 const badCondition = (path: string, message: string): ConfigIssue[] => [{ code: 'bad_condition', path, message }]
+
+export const ENTER_VALUE = 'Enter the value to compare with.'
+
+/** Reports that the value to compare with is neither entered nor wired. A field cannot show the empty text, so a fix offers it. */
+export function checkEntered({ operator, right }: Version3Config, inputs: InputTypes): ConfigIssue[] | undefined {
+  if (right !== null || inputs.right || !takesRight(operator)) return undefined
+  const mayBeEmpty = !isOrder(operator) && inputs.left !== undefined && ['text', 'json'].includes(withoutOptional(inputs.left).kind)
+  const fix = { title: 'Compare with the empty text', path: 'right', value: '' }
+  return [{ code: 'setting_missing', path: 'right', message: ENTER_VALUE, ...(mayBeEmpty && { fix }) }]
+}
 
 /** Reports an operator that does not apply to the value, and another side that the value’s type cannot read. */
 export function checkCondition({ operator, right, ss58 }: ConditionConfig, inputs: InputTypes): ConfigIssue[] {

@@ -40,3 +40,15 @@ export const conditionConfig = z.object({
 })
 
 export type ConditionConfig = z.output<typeof conditionConfig>
+
+/** From version 3 on, `null` says that the value has not been entered yet. The empty text cannot say so, because it is a value. */
+export const version3Config = conditionConfig.extend({
+  right: z.string().max(400).nullable().default('0').meta({
+    title: 'Compared with',
+    widget: 'text',
+    placeholder: 'A number, text or date',
+    description: 'Type a value of the same type, or connect the input “Compared with”.',
+  }),
+})
+
+export type Version3Config = z.output<typeof version3Config>

@@ -26,7 +26,7 @@ export function decide({ config, inputs, inputTypes, inputName }: ConditionRun):
   }
   if (inputs.right === null)
     throw new Fault('bad_condition', 'The value wired to “Compared with” is null, so there is nothing to compare with.', {
-      remedy: 'Check why the brick before this one returned null, or remove the wire to compare with the “Compare to” setting.',
+      remedy: 'Check why the brick before this one returned null, or remove the wire and type a value instead.',
     })
 
   const isTyped = inputs.right === undefined

@@ -1,10 +1,17 @@
-import { defineBrick } from '../kit'
-import { checkCondition } from './check'
-import { conditionConfig, OPERATORS, takesRight } from './config'
+import { defineBrick, Fault } from '../kit'
+import { checkCondition, checkEntered, ENTER_VALUE } from './check'
+import { OPERATORS, takesRight, type Version3Config, version3Config } from './config'
 import { decide } from './decide'
 import { describeDecision } from './describe-decision'
 import { conditionFlow } from './flow'
 import { valueTestOf } from './value-test'
+
+/** Writes the comparison, such as “is above 50” or “> 50”. */
+function describe({ operator, right }: Version3Config, style: 'words' | 'sign'): string {
+  const comparison = OPERATORS[operator][style]
+  if (!takesRight(operator)) return comparison
+  return `${comparison} ${right === '' ? '“”' : (right ?? '…')}`
+}
 
 export const condition = defineBrick({
   id: 'condition',
@@ -30,7 +37,7 @@ export const condition = defineBrick({
   ],
   icon: 'split',
   needs: [],
-  config: conditionConfig,
+  config: version3Config,
   settingConditions: { right: { operator: ['eq', 'ne', 'gt', 'gte', 'lt', 'lte'] }, ss58: { operator: ['eq', 'ne'] } },
   inputs: {
     left: { title: 'Value', accepts: ['any'], listsAreJson: true },
@@ -38,8 +45,8 @@ export const condition = defineBrick({
   },
   outputs: { true: 'signal', false: 'signal' },
   flow: { ...conditionFlow, testsValue: valueTestOf },
-  check: ({ config, inputs }) => checkCondition(config, inputs),
-  summaryPhrase: ({ operator, right }) => `if it ${OPERATORS[operator].words}${takesRight(operator) ? ` ${right}` : ''}`,
+  check: ({ config, inputs }) => checkEntered(config, inputs) ?? checkCondition({ ...config, right: config.right ?? '' }, inputs),
+  summaryPhrase: (config) => `if it ${describe(config, 'words')}`,
   editor: {
     describeDecision,
     searchPresets: [
@@ -50,8 +57,10 @@ export const condition = defineBrick({
       { terms: ['not equal', '!=', '≠'], settings: { operator: 'ne' } },
       { terms: ['=', '=='], settings: { operator: 'eq' } },
     ],
-    subtitle: ({ operator, right }) => `${OPERATORS[operator].words}${takesRight(operator) ? ` ${right}` : ''}`,
-    rows: ({ operator, right }) => [{ label: 'When', value: `${OPERATORS[operator].sign}${takesRight(operator) ? ` ${right}` : ''}` }],
+    initialSettings: { right: null },
+    describeMissing: () => ENTER_VALUE,
+    subtitle: (config) => describe(config, 'words'),
+    rows: (config) => [{ label: 'When', value: describe(config, 'sign') }],
   },
   codes: {
     different_units: {
@@ -61,7 +70,10 @@ export const condition = defineBrick({
     },
   },
   execute(context) {
-    const { holds, reason } = decide(context)
+    const { config, inputs } = context
+    if (config.right === null && inputs.right === undefined && takesRight(config.operator))
+      throw new Fault('bad_condition', 'There is no value to compare with.', { remedy: ENTER_VALUE })
+    const { holds, reason } = decide({ ...context, config: { ...config, right: config.right ?? '' } })
     context.explain(reason)
     return holds ? { true: true } : { false: true }
   },

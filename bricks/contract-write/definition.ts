@@ -55,6 +55,7 @@ export const shared = {
   check: (context) => checkCall(context, 'warning'),
   summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
   editor: {
+    fixedPorts: { inputs: [] },
     subtitle: nameOf,
     rows: (config) => [
       { label: 'Decimals', value: formatDecimals(config), unlessDefault: 'decimalsOf' },

@@ -19,6 +19,7 @@ export default defineBrick({
   refusesExamples: true,
   earlier: [v1, { ...v2, replaced: { differs: () => undefined } }],
   inputs: (config) => withShapes(portsOf(unpadded(config)), fieldsOf(config)),
+  editor: { ...v2.editor, fixedPorts: { inputs: [] } },
   check: (context) => [
     ...(v2.check?.(context) ?? []),
     ...checkFixedArguments(fieldsOf(context.config), context, refusingLoss(context.config)),

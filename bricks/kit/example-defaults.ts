@@ -9,6 +9,7 @@ interface OmittedExample {
   name: string
   title: string
   kind: z.GlobalMeta['exampleDefault']
+  widget: z.GlobalMeta['widget']
   value: z.core.util.JSONType
 }
 
@@ -28,8 +29,10 @@ export function omittedExamples(brick: Brick, settings: Readonly<Record<string, 
   if (!config) return []
   return Object.entries<z.ZodType>(brick.config.shape).flatMap(([name, field]) => {
     if (settings[name] !== undefined) return []
-    const { exampleDefault: kind, title = name } = field.meta() ?? {}
-    return kind && settingApplies(brick, config, name) ? [{ name, title, kind, value: config[name] as OmittedExample['value'] }] : []
+    const { exampleDefault: kind, title = name, widget } = field.meta() ?? {}
+    return kind && settingApplies(brick, config, name)
+      ? [{ name, title, kind, widget, value: config[name] as OmittedExample['value'] }]
+      : []
   })
 }
 

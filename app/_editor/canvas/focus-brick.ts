@@ -11,12 +11,20 @@ export function stopFocusingBrick(): void {
   inputCount++
 }
 
+let keptOff: { id: string; since: number } | undefined
+
+/** Stops {@link focusBrick} from taking the focus out of a brick’s form, until the user presses something. */
+export function keepFocusOffBrick(id: string): void {
+  keptOff = { id, since: inputCount }
+}
+
 /**
  * Focuses a brick, and keeps doing so while the view moves, because a brick is rendered only once it is in view. It stops if the user has
  * pressed something after `since`.
  */
 export function focusBrick(id: string, since = inputCount, frames = RETRY_FRAMES): void {
-  if (inputCount !== since) return
+  const isKeptOff = keptOff?.id === id && keptOff.since === inputCount
+  if (inputCount !== since || isKeptOff) return
   const brick = topCanvas()?.querySelector<HTMLElement>(`.react-flow__node[data-id="${CSS.escape(id)}"]`)
   if (brick && document.activeElement !== brick) brick.focus({ preventScroll: true })
   if (frames > 0) requestAnimationFrame(() => focusBrick(id, since, frames - 1))

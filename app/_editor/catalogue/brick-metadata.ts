@@ -1,5 +1,6 @@
 import { type Brick, type BrickKind, type InputPort, type OutputTypes, omittedExamples, outputTypes } from '@/bricks/kit'
 import type { GraphNode } from '@/engine/core'
+import { withoutExamplePorts } from './fixed-ports'
 
 /** A brick’s palette entry and default ports. It is plain data that comes with the page, so the palette needs no brick definitions. */
 export interface BrickMetadata {
@@ -15,16 +16,17 @@ export interface BrickMetadata {
   outputs?: OutputTypes
   /** Set if the default settings are invalid, so that the user must choose some. */
   bare?: true
-  /** The example values that it is added with. */
-  examples?: GraphNode['config']
+  /** The settings that it is added with. */
+  initial?: GraphNode['config']
 }
 
 /** Extracts the metadata from a brick’s definition. */
 export function brickMetadataOf(brick: Brick): BrickMetadata {
   const { id, version, kind, title, summary, keywords, icon, config, inputs, outputs } = brick
-  const examples = exampleValues(brick, {})
+  const initial = initialSettings(brick, {})
   const { success, data } = config.safeParse({})
   const outputPorts = success || typeof outputs !== 'function' ? attempt(() => outputTypes(brick, data, {})) : undefined
+  const inputPorts = typeof inputs === 'function' ? (success ? inputs(data) : {}) : inputs
   return {
     id,
     version,
@@ -33,10 +35,10 @@ export function brickMetadataOf(brick: Brick): BrickMetadata {
     summary,
     icon,
     ...(keywords === undefined ? {} : { keywords }),
-    inputs: typeof inputs === 'function' ? (success ? inputs(data) : {}) : inputs,
-    ...(outputPorts === undefined ? {} : { outputs: outputPorts }),
+    inputs: withoutExamplePorts(brick, initial, 'inputs', inputPorts),
+    ...(outputPorts === undefined ? {} : { outputs: withoutExamplePorts(brick, initial, 'outputs', outputPorts) }),
     ...(success ? {} : { bare: true }),
-    ...(Object.keys(examples).length > 0 ? { examples } : {}),
+    ...(Object.keys(initial).length > 0 ? { initial } : {}),
   }
 }
 
@@ -49,23 +51,29 @@ function attempt<T>(work: () => T): T | undefined {
   }
 }
 
-/** The placeholder bricks, each with its example values. */
-const placeholderExamples = new WeakMap<Brick, GraphNode['config']>()
+/** The placeholder bricks, each with its initial settings. */
+const placeholderSettings = new WeakMap<Brick, GraphNode['config']>()
 
-/** Returns the examples that the editor writes into a new brick, where the user sees them. URLs and contracts stay empty. */
-export const exampleValues = (brick: Brick, settings: GraphNode['config']): GraphNode['config'] =>
-  placeholderExamples.get(brick) ??
-  Object.fromEntries(omittedExamples(brick, settings).flatMap(({ name, kind, value }) => (kind === 'value' ? [[name, value]] : [])))
+/**
+ * Returns the settings that the editor writes into a new brick. Of the examples, it writes only a currency pair, which the card shows. Any
+ * other example would make the brick look finished.
+ */
+export function initialSettings(brick: Brick, settings: GraphNode['config']): GraphNode['config'] {
+  const ofPlaceholder = placeholderSettings.get(brick)
+  if (ofPlaceholder) return ofPlaceholder
+  const pairs = omittedExamples(brick, settings).filter(({ widget }) => widget === 'pair')
+  return { ...brick.editor?.initialSettings, ...Object.fromEntries(pairs.map(({ name, value }) => [name, value])) }
+}
 
 /** Whether a brick is a placeholder whose definition has not loaded yet. */
-export const isPlaceholderBrick = (brick: Brick): boolean => placeholderExamples.has(brick)
+export const isPlaceholderBrick = (brick: Brick): boolean => placeholderSettings.has(brick)
 
 /**
  * Creates a placeholder for a brick whose definition has not loaded. It can be listed, placed and wired, but not compiled, and accepts only
  * its default settings.
  */
-export function placeholderBrick({ bare, outputs, examples = {}, ...facts }: BrickMetadata): Brick {
-  const accepts = (settings: object) => !bare && Object.entries(settings).every(([name, value]) => value === examples[name])
+export function placeholderBrick({ bare, outputs, initial = {}, ...facts }: BrickMetadata): Brick {
+  const accepts = (settings: object) => !bare && Object.entries(settings).every(([name, value]) => value === initial[name])
   const brick: Brick = {
     ...facts,
     needs: [],
@@ -82,6 +90,6 @@ export function placeholderBrick({ bare, outputs, examples = {}, ...facts }: Bri
       return outputs
     },
   }
-  placeholderExamples.set(brick, examples)
+  placeholderSettings.set(brick, initial)
   return brick
 }

@@ -94,9 +94,9 @@ export const nextProblem = defineCommand({
   title: texts.nextProblem,
   group: 'View',
   keys: 'Shift+P',
-  when: ({ state }) => state.compiled.result.diagnostics.some(({ node }) => node !== undefined) || editorTexts.refusals.noProblem,
+  when: ({ state }) => state.compiled.problems.some(({ node }) => node !== undefined) || editorTexts.refusals.noProblem,
   run: ({ state, selection }) => {
-    const places = state.compiled.result.diagnostics.filter(({ node }) => node !== undefined)
+    const places = state.compiled.problems.filter(({ node }) => node !== undefined)
     const at = places.findIndex(({ node }) => node !== undefined && selection.has(node))
     // A brick with several problems is visited once.
     const currentNode = places[at]?.node

@@ -12,8 +12,8 @@ const hasBricks = ({ graph }: CommandContext): boolean | string => graph.nodes.l
 /** Why the workflow does not compile, or undefined if it does. */
 function incompleteReason({ graph, state }: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
   if (graph.nodes.length === 0) return editorTexts.refusals.addBoth
-  const errors = state.compiled.result.diagnostics.filter(({ severity }) => severity === 'error').length
-  return errors > 0 ? editorTexts.refusals.fixFirst(errors) : undefined
+  const first = state.compiled.problems.find(({ severity }) => severity === 'error')
+  return first && editorTexts.refusals.finishFirst(first.message)
 }
 
 /** Why no brick of the workflow can be dry-run, or undefined if some can. */

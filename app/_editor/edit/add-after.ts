@@ -13,6 +13,7 @@ import {
   typeOf,
   type Wire,
 } from '@/engine/core'
+import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { adaptAddedBrick, mayBeList } from './adapt-added-brick'
 import { setNamed } from './config'
 import { addNode, connect, type Edit } from './nodes'
@@ -144,7 +145,9 @@ function firstFit(
 /** The inputs of a newly added brick, except the one that starts it. */
 function portsOf(brick: Brick, config: Settings): [string, InputPort][] | undefined {
   const parsed = brick.config.safeParse(config)
-  return parsed.success ? Object.entries(inputsOf(brick, parsed.data)).filter(([port]) => port !== runPortOf(brick)) : undefined
+  if (!parsed.success) return undefined
+  const inputs = withoutExamplePorts(brick, config, 'inputs', inputsOf(brick, parsed.data))
+  return Object.entries(inputs).filter(([port]) => port !== runPortOf(brick))
 }
 
 /** The input that starts a brick. A custom brick may have none, or give it another name. */

@@ -8,7 +8,7 @@ import { guideStep } from '../empty/guide'
 import { findBricks } from '../find/find-bricks'
 import { compileGraph } from '../state/compiled'
 import { reconcile } from '../state/reconcile'
-import { missingRequirements } from '../top/missing'
+import { deployBlockers } from '../top/missing'
 import { addAfter, connectAfter, startOf } from './add-after'
 import { addDraft } from './add-draft'
 import { copyNodes, duplicateNodes, pasteGraph, toText } from './clipboard'
@@ -157,7 +157,7 @@ describe('a workflow that is one instance', () => {
   const compiled = compileGraph(whole, known)
 
   it('lacks nothing', () => {
-    expect(missingRequirements(whole, known, compiled)).toEqual([])
+    expect(deployBlockers(compiled)).toEqual([])
     expect(guideStep(whole, known, new Set())).toBeUndefined()
   })
 

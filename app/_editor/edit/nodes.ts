@@ -2,7 +2,7 @@ import { type Point, snap } from '@/app/_graph/geometry'
 import { withInnerIds } from '@/app/_graph/instances'
 import { type Brick, truncate } from '@/bricks/kit'
 import { allNodeIds, type Graph, type GraphNode, type PortRef, type Wire } from '@/engine/core'
-import { exampleValues } from '../catalogue/brick-metadata'
+import { initialSettings } from '../catalogue/brick-metadata'
 
 /** A graph after an edit, and what is selected in it. */
 export interface Edit {
@@ -20,7 +20,7 @@ export function freeId(taken: ReadonlySet<string>, brick: string): string {
   for (let n = 2; ; n++) if (!taken.has(`${base}-${n}`)) return `${base}-${n}`
 }
 
-/** Adds a brick and selects it. Settings that are not given are its defaults, and example values are written out. */
+/** Adds a brick and selects it. Settings that are not given are its initial ones, or else its defaults. */
 export function addNode(
   graph: Graph,
   brick: Brick | { id: string; version: number },
@@ -29,7 +29,7 @@ export function addNode(
   baseId = brick.id,
 ): Edit & { id: string } {
   const id = freeId(allNodeIds(graph), baseId)
-  const settings = 'config' in brick ? { ...exampleValues(brick, config), ...config } : config
+  const settings = 'config' in brick ? { ...initialSettings(brick, config), ...config } : config
   const node: GraphNode = { id, brick: brick.id, version: brick.version, config: settings, position: snap(position) }
   return { graph: { ...graph, nodes: [...graph.nodes, node] }, selection: [id], id }
 }

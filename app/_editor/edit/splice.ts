@@ -1,6 +1,7 @@
 import { autoWirePortsOf, definitionOf, inputsOf } from '@/app/_graph/custom-bricks'
 import { type Brick, type InputPort, mayAutoWire, type OutputTypes, outputTypes } from '@/bricks/kit'
 import { type Catalogue, explainPortMismatch, findBrick, type Graph, type NodeView, typeOf, type Wire } from '@/engine/core'
+import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { type Edit, moveNodes, passThrough, roomBefore, type SplicePorts } from './nodes'
 
 type Views = Readonly<Record<string, NodeView>>
@@ -15,7 +16,8 @@ export function splicePortsOf(brick: Brick, settings: unknown, wire: Wire, views
   const target = end?.inputs[wire.to.port]
   const parsed = brick.config.safeParse(settings)
   if (type === undefined || !end || !target || !parsed.success) return undefined
-  const inputs: Record<string, InputPort> = own?.inputs ?? inputsOf(brick, parsed.data)
+  const inputs: Record<string, InputPort> =
+    own?.inputs ?? withoutExamplePorts(brick, Object(settings), 'inputs', inputsOf(brick, parsed.data))
   const entering = Object.entries(inputs)
     .filter(([name, port]) => mayAutoWire(wire.from.port, name, port) && explainPortMismatch(typeOf(type), port) === undefined)
     .sort(([, a], [, b]) => Number(a.optional ?? false) - Number(b.optional ?? false))

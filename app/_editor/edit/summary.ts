@@ -207,7 +207,9 @@ function cachedPhraseOf(brick: Brick, settings: GraphNode['config'], inputs: rea
   if (cached?.brick === brick && cached.wired === wired) return cached.phrase
   const config = brick.summaryPhrase && !lacksRequiredSetting(brick, settings) ? readSettings(brick, settings).data : undefined
   // A wire replaces the setting of the same name, such as the value that a condition compares with.
-  const replaced = ports.filter((port) => typeof config?.[port] === 'string').map((port) => [port, `its “${port}” input`])
+  const replaced = ports
+    .filter((port) => typeof config?.[port] === 'string' || config?.[port] === null)
+    .map((port) => [port, `its “${port}” input`])
   const phrase = config && phraseOf(() => brick.summaryPhrase?.({ ...config, ...Object.fromEntries(replaced) }))
   phraseCache.set(settings, { brick, wired, phrase })
   return phrase

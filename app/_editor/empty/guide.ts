@@ -26,6 +26,7 @@ import { findResultParts, findSources, settingOfSources } from './find-sources'
 import { type NextValue, RECIPES } from './recipes'
 import { type GuideChoice, triggerChoices } from './triggers'
 import { findTypedNumber, guardTypedNumber } from './typed-number'
+import { withExamples } from './with-examples'
 
 /** The questions that lead from an empty canvas to a workflow, in order. */
 export const GUIDE_STEPS = ['when', 'look', 'agree', 'onlyIf', 'write'] as const
@@ -124,7 +125,7 @@ export function answerGuide(graph: Graph, catalogue: Catalogue, { bricks }: Guid
     const graphContext = graphContextOf(edit.graph, catalogue)
     const added = avoidOverlap(
       edit.graph,
-      extend(graphContext, brick, name ? { ...config, description: name } : config),
+      extend(graphContext, brick, withExamples(brick, name ? { ...config, description: name } : config)),
       catalogue,
       graphContext.views,
     )

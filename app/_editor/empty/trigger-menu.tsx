@@ -14,6 +14,7 @@ import { PayListGuide } from './pay-list/lazy'
 import { type GuideChoice, ON_CHAIN, templateChoices, triggerChoices } from './triggers'
 import { useGuide } from './use-guide'
 import { useOpenTemplate } from './use-open-template'
+import { withExamples } from './with-examples'
 
 const [payTitle, payNote] = editorTexts.empty.payList
 const PAY_LIST: GuideChoice = { id: 'pay-list', title: payTitle, note: payNote, icon: 'vault', bricks: [] }
@@ -38,7 +39,7 @@ export function TriggerMenu() {
     guide(choice, ({ history: { present }, catalogue }) => {
       const brick = newestBrick(catalogue, choice.id)
       return {
-        edit: brick ? addNode(present, brick, { x: 0, y: 0 }) : { graph: present },
+        edit: brick ? addNode(present, brick, { x: 0, y: 0 }, withExamples(brick, {})) : { graph: present },
         announcement: editorTexts.splice.added(choice.note),
       }
     })

@@ -5,7 +5,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import type { Brick } from '@/bricks/kit'
 import type { DocumentHints } from '@/bricks/kit/definition/editor'
-import type { Diagnostic, Graph, GraphNode } from '@/engine/core'
+import { type Graph, type GraphNode, inputValues, parameterAt } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
@@ -18,12 +18,16 @@ import { proposeParameter } from '../parameters/propose-parameter'
 import { BackToResponse } from '../response/back-to-response'
 import { keepQuotesWired } from '../source/list/keep-quotes-wired'
 import { useEditor, useEditorStore } from '../state/context'
+import type { Problem } from '../state/problems'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
+import { ContractField } from './contract-field'
+import { fieldMessages } from './field-messages'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
 import { asksOnlyFirst, defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
+import { useFocusNewBrick } from './use-focus-new-brick'
 import { WidgetField } from './widgets'
 import { ConfirmOffer, READER_BRICKS } from './widgets/source'
 import { nameOf, type WidgetProps } from './widgets/widget'
@@ -39,12 +43,17 @@ const FeedTargets = lazyComponent(() => import('./feed-targets').then((module) =
  * The form of a brick’s settings. Input is written to the graph at once, even if it is invalid, so that undo and autosave include it. The
  * compiler reports the errors.
  */
-export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Diagnostic[] }) {
+export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Problem[] }) {
   const store = useEditorStore()
-  // A field with a diagnostic is always shown, even if other settings make it irrelevant.
-  const shown = formFields(brick).filter(
-    ({ name }) => isFieldRelevant(brick, node.config, name) || diagnostics.some(({ path }) => isWithin(path, name)),
-  )
+  useFocusNewBrick(node, brick)
+  const inputs = useEditor((state) => state.compiled.views[node.id]?.inputs)
+  const wires = useEditor((state) => state.history.present.wires)
+  const isSupplied = (port: string) =>
+    Object.hasOwn(inputValues(node), port) || wires.some(({ to }) => to.node === node.id && to.port === port)
+  const replaced = Object.entries(inputs ?? {}).flatMap(([port, { setting }]) => (setting !== undefined && isSupplied(port) ? setting : []))
+  const applies = (name: string) => isFieldRelevant(brick, node.config, name) && !replaced.includes(name)
+  // A field with a diagnostic is always shown, even if other settings or a wire make it irrelevant.
+  const shown = formFields(brick).filter(({ name }) => applies(name) || diagnostics.some(({ path }) => isWithin(path, name)))
   // A source’s confirmation replaces the other settings, so it comes first.
   const fields = shown.toSorted((a, b) => Number(b.name === 'confirmed') - Number(a.name === 'confirmed'))
   const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'
@@ -65,7 +74,9 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
     const field = path.length === 1 ? fields.find(({ name }) => name === path[0]) : undefined
     // An example default that the user chooses is stored explicitly, because the compiler reports the setting if it is omitted.
     const standard = field && !field.schema.exampleDefault ? defaultOf(field) : undefined
-    commitSetting(store, { node: node.id, path: [...path], value, standard }, step)
+    const before = store.getState().history.present
+    const setting = { node: node.id, path: [...path] }
+    commitSetting(store, { ...setting, value: parameterAt(before, setting) ? value : storedValue(brick, field, value), standard }, step)
     // A switch changes the inputs for good, whereas half-typed text only hides one for a moment.
     if (field?.widget === 'toggle' || field?.widget === 'select') store.getState().finishSettings()
     keepQuotesWired(store, node.id, path.join('.'))
@@ -83,6 +94,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={finishEntry}>
       <BackToResponse node={node} />
       {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
+      {callsOwnContract(brick) && <ContractField key={node.id} node={node} />}
       <Fields fields={basic} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
         <Button
@@ -98,7 +110,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
       )}
       {open && <Fields fields={advanced} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />}
       {brick.trigger?.watch && !node.disabled && <PastButton className="self-start" />}
-      {brick.settle && <TargetFields node={node} brick={brick} />}
+      {brick.settle && <TargetFields node={node} brick={brick} hasContractField={callsOwnContract(brick)} />}
       {brick.settle?.feed && <FeedTargets node={node} />}
       {brick.trigger && !brick.trigger.wake && <NextTimes node={node} trigger={brick.trigger} config={brick.config} />}
     </form>
@@ -115,7 +127,7 @@ function Fields({
   fields: readonly FormField[]
   brick: Brick
   node: GraphNode
-  diagnostics: readonly Diagnostic[]
+  diagnostics: readonly Problem[]
   onChange: (path: readonly (string | number)[], value: Json | undefined) => void
 }) {
   const store = useEditorStore()
@@ -173,12 +185,21 @@ function SettingField({ hints, ...props }: WidgetProps & { hints: DocumentHints 
 const sourceOpener = (store: EditorStore, node: string): WidgetProps['onConfirmSource'] =>
   store.getState().readOnly ? undefined : (listed) => store.getState().set({ overlay: { kind: 'source', node, ...listed } })
 
-/** Returns the diagnostics of a field and of the values inside it, the most severe first, with their fixes. */
-function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<WidgetProps, 'error' | 'warning' | 'below'> {
-  const found = diagnostics.filter(({ path }) => isWithin(path, name))
-  // The field’s name is removed from the message, because its label already shows it.
-  const messageOf = (severity: Diagnostic['severity']) => found.find((one) => one.severity === severity)?.message.replace(`“${name}”: `, '')
-  return { error: messageOf('error'), warning: messageOf('warning'), below: <ProblemFixes diagnostics={found} className="mt-1" /> }
+/** Returns the messages about a field and the values inside it, with their fixes. */
+function problemsOf(problems: readonly Problem[], name: string): Pick<WidgetProps, 'error' | 'warning' | 'step' | 'below'> {
+  const found = problems.filter(({ path }) => isWithin(path, name))
+  return { ...fieldMessages(found), below: <ProblemFixes diagnostics={found} className="mt-1" /> }
+}
+
+/** Whether the brick calls a contract that the user names, instead of a feed, a Safe or the sender of a request. */
+const callsOwnContract = ({ settle }: Brick): boolean =>
+  settle !== undefined && !settle.feed && !settle.answers && !settle.extrinsic && !settle.account
+
+/** Returns what a field’s text is stored as. A field that the user has to fill in is unfinished again once it is emptied. */
+function storedValue(brick: Brick, field: FormField | undefined, value: Json | undefined): Json | undefined {
+  if (value !== '' || !field) return value
+  if (brick.editor?.initialSettings?.[field.name] === null) return null
+  return field.schema.exampleDefault && brick.refusesExamples ? undefined : value
 }
 
 /** The field below which the decimals of the brick’s contract are offered. */

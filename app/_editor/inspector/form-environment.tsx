@@ -1,6 +1,6 @@
 'use client'
 import { createContext, type ReactNode, useContext } from 'react'
-import type { Diagnostic } from '@/engine/core'
+import type { Problem } from '../state/problems'
 import type { ValueLocation } from './value-location'
 
 /** A field into which a reference to a clicked value can be inserted. The field that was used last is the target. */
@@ -42,7 +42,7 @@ export interface FormEnvironment {
   inputs: Readonly<Record<string, string>>
   /** The value of each input and output in the last dry run. `notes` has the results for the choices in the settings. */
   seen: { inputs: Readonly<Record<string, unknown>>; outputs: Readonly<Record<string, unknown>>; notes?: Readonly<Record<string, string>> }
-  diagnostics: readonly Diagnostic[]
+  diagnostics: readonly Problem[]
   targets: InsertTargets | undefined
   /** The SS58 prefix of the workflow’s Substrate chains, if they have exactly one. */
   ss58Prefix?: number | undefined

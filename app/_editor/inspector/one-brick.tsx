@@ -1,21 +1,21 @@
 'use client'
-import { CircleHelp, Ellipsis, TriangleAlert } from 'lucide-react'
+import { CircleHelp, Ellipsis } from 'lucide-react'
 import { useMemo } from 'react'
 import { BrickTile } from '@/app/_graph/marks/brick-icon'
-import { Button } from '@/app/_ui/controls/button'
 import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { Menu } from '@/app/_ui/overlays/menu'
-import { type Diagnostic, findBrick, findDefinition, type GraphNode, INPUT_VALUES } from '@/engine/core'
+import { lacksRequiredSetting } from '@/bricks/kit'
+import { findBrick, findDefinition, type GraphNode, INPUT_VALUES } from '@/engine/core'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { uiTexts } from '../../_ui/texts'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
 import { useMenuEntries } from '../commands/use-menu'
-import { useRun } from '../commands/use-run'
-import { nextProblem } from '../commands/view'
 import { useEditor } from '../state/context'
+import type { Problem } from '../state/problems'
+import { shownProblems } from '../state/shown-problems'
 import { editorTexts } from '../texts'
 import { BrickName } from './brick-name'
 import { ConfigForm } from './config-form'
@@ -27,6 +27,7 @@ import { RunFailure } from './run-failure'
 import { formFields } from './schema-fields'
 import { TypedInputs, typedInputOf } from './typed-inputs'
 import { useBrickEnvironment } from './use-brick-environment'
+import { useTyping } from './use-typing'
 
 const BrickCalls = lazyComponent(() => import('./brick-calls').then((module) => module.BrickCalls), { rare: true })
 const FrequencyQuestion = lazyComponent(() => import('../frequency/frequency-question').then((module) => module.FrequencyQuestion))
@@ -60,11 +61,13 @@ function BrickDetails({ node }: { node: GraphNode }) {
   const brick = findBrick(catalogue, node.brick, node.version)
   const definition = useEditor((state) => findDefinition(state.history.present.meta.definitions, node))
   const environment = useBrickEnvironment(node)
-  const { diagnostics } = environment
+  const shown = useEditor(shownProblems)
+  const diagnostics = useMemo(() => shown.filter((one) => one.node === node.id), [shown, node.id])
+  const typingHandlers = useTyping(node.id)
   const dataTypes = useMemo(() => ({ inputs: environment.inputs, outputs: environment.outputs }), [environment.inputs, environment.outputs])
   const fields = useMemo(() => new Set([INPUT_VALUES, ...(brick ? formFields(brick).map(({ name }) => name) : [])]), [brick])
   /** A diagnostic that belongs to a field is shown by that field. */
-  const hasField = (one: Diagnostic) => fields.has(one.path?.split('.')[0] ?? '') || typedInputOf(one, node, { wires }) !== undefined
+  const hasField = (one: Problem) => fields.has(one.path?.split('.')[0] ?? '') || typedInputOf(one, node, { wires }) !== undefined
   const { runsOn } = editorTexts.inspector
   const runsOnText = zone && (zone === 'worker' ? runsOn.worker(n) : brick?.kind === 'effect' ? runsOn.told : runsOn[zone])
   const title = brick?.title ?? node.brick
@@ -101,9 +104,11 @@ function BrickDetails({ node }: { node: GraphNode }) {
       <RunFailure node={node.id} />
       {(brick?.settle || brick?.effect) && <FrequencyQuestion node={node.id} />}
       {brick && definition ? (
-        <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
+        <div data-brick-form={node.id} {...typingHandlers}>
+          <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
+        </div>
       ) : (
-        <fieldset role="none" disabled={readOnly} className="min-w-0 px-4 pb-4">
+        <fieldset role="none" disabled={readOnly} data-brick-form={node.id} className="min-w-0 px-4 pb-4" {...typingHandlers}>
           {brick ? (
             <ConfigForm node={node} brick={brick} diagnostics={diagnostics} />
           ) : (
@@ -115,34 +120,14 @@ function BrickDetails({ node }: { node: GraphNode }) {
             </>
           )}
           {brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />}
-          {brick?.settle?.layout && <BrickCalls node={node.id} />}
+          {brick?.settle?.layout && !lacksRequiredSetting(brick, node.config) && <BrickCalls node={node.id} />}
           {/* Problems are listed below the fields, so that the fields do not shift while the user types. */}
           <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
         </fieldset>
       )}
       <BrickData node={node} brick={brick} inputs={environment.seen.inputs} types={dataTypes} />
-      <OtherProblemsHint node={node.id} />
     </FormEnvironmentProvider>
   )
 }
 
 const kindName = (kind: string): string => kind.charAt(0).toUpperCase() + kind.slice(1)
-
-/** Points out that other bricks have problems, with a button that goes to the next one. */
-function OtherProblemsHint({ node }: { node: string }) {
-  const count = useEditor((state) => state.compiled.result.diagnostics.filter((one) => one.node !== undefined && one.node !== node).length)
-  const perform = useRun()
-  if (count === 0) return null
-  return (
-    <div className="border-line border-t p-3">
-      <Button
-        size="sm"
-        variant="ghost"
-        icon={<TriangleAlert size={13} aria-hidden="true" className="text-warn" />}
-        onClick={() => perform(nextProblem)}
-      >
-        {editorTexts.inspector.moreProblems(count)}
-      </Button>
-    </div>
-  )
-}

@@ -1,19 +1,21 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
 import type { Diagnostic } from '@/engine/core'
+import { PROBLEM_STYLES } from '../show/problem-mark'
 import { useEditorStore } from '../state/context'
+import type { Problem } from '../state/problems'
 import { ProblemFixes } from './fix-buttons'
 import { instanceTexts } from './instance/texts'
 
 /** The problems of a brick as a whole, or of a setting that has no field. */
-export function Problems({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
+export function Problems({ diagnostics }: { diagnostics: readonly Problem[] }) {
   if (diagnostics.length === 0) return null
   return (
     <ul className="mt-3 flex flex-col gap-2">
       {diagnostics.map((one) => (
         <li
           key={`${one.code}${one.port ?? ''}${one.path ?? ''}${one.inside ? JSON.stringify(one.inside) : ''}`}
-          className={`break-words rounded-2 px-2.5 py-2 text-xs ${one.severity === 'error' ? 'bg-bad-soft' : 'bg-warn-soft'}`}
+          className={`break-words rounded-2 px-2.5 py-2 text-xs ${PROBLEM_STYLES[one.kind].fill}`}
         >
           <p>{one.message}</p>
           <ProblemFixes diagnostics={[one]} className="mt-1.5" />

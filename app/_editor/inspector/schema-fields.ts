@@ -20,6 +20,7 @@ export interface FieldSchema {
   abi?: AbiUse | undefined
   kinds?: z.GlobalMeta['kinds']
   default?: unknown
+  examples?: readonly unknown[] | undefined
   exampleDefault?: string | undefined
   enum?: readonly string[] | undefined
   names?: Readonly<Record<string, string>> | undefined
@@ -51,6 +52,7 @@ const fieldSchema: z.ZodType<FieldSchema> = z.lazy(() =>
       .optional()
       .catch(undefined),
     default: z.unknown().optional(),
+    examples: z.array(z.unknown()).optional().catch(undefined),
     exampleDefault: z.string().optional(),
     enum: z.array(z.string()).optional().catch(undefined),
     names: z.record(z.string(), z.string()).optional().catch(undefined),
@@ -77,10 +79,24 @@ export function formFields(brick: Brick): FormField[] {
   if (before) return before
   const { origin, setting } = brick.editor?.document ?? {}
   const isUrl = ({ name }: FormField) => origin === 'request' && name === setting
-  const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick))).toSorted((a, b) => Number(isUrl(b)) - Number(isUrl(a)))
+  const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick)))
+    .map(withExampleAsPlaceholder)
+    .toSorted((a, b) => Number(isUrl(b)) - Number(isUrl(a)))
   fieldCache.set(brick, fields)
   return fields
 }
+
+/** Shows a default that is only an example as the placeholder, so that the field looks as empty as it is. */
+function withExampleAsPlaceholder(field: FormField): FormField {
+  const { default: preset, ...schema } = field.schema
+  if (schema.exampleDefault === undefined) return field
+  const example = preset ?? schema.examples?.[0]
+  return { ...field, schema: { ...schema, placeholder: schema.placeholder ?? (typeof example === 'string' ? example : undefined) } }
+}
+
+/** Whether a field has no real default, and the user has not filled it in. */
+export const isUnentered = ({ name, schema }: FormField, config: Readonly<Record<string, unknown>>): boolean =>
+  config[name] === null || (config[name] === undefined && schema.exampleDefault !== undefined)
 
 const knownDefaults = new WeakMap<Brick, Readonly<Record<string, unknown>>>()
 

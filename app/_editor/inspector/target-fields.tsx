@@ -10,7 +10,7 @@ import { instanceTexts } from './instance/texts'
 const texts = instanceTexts.target
 
 /** Shows the chain and the contract that a settle brick writes to, so that they can be made parameters. */
-export function TargetFields({ node, brick }: { node: GraphNode; brick: Brick }) {
+export function TargetFields({ node, brick, hasContractField }: { node: GraphNode; brick: Brick; hasContractField: boolean }) {
   const graph = useEditor((state) => state.history.present)
   const chainName = useChainName()
   const target = graph.meta.targets[node.id]?.[0]
@@ -23,6 +23,7 @@ export function TargetFields({ node, brick }: { node: GraphNode; brick: Brick })
   ]
   return rows.map(({ field, key, isEditable, text }) => {
     const setting = { node: node.id, path: [key] }
+    if (field === 'contract' && hasContractField) return null
     if (!isEditable && !parameterAt(graph, setting)) return null
     return (
       <Promotable key={key} setting={setting} title={texts[field]} propose={(now) => proposeTargetParameter(now, node, field)}>

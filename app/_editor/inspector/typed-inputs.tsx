@@ -18,8 +18,10 @@ import { commitSetting } from '../parameters/commit-setting'
 import { Promotable } from '../parameters/promotable'
 import { proposeInputParameter } from '../parameters/propose-parameter'
 import { useEditor, useEditorStore } from '../state/context'
+import type { Problem } from '../state/problems'
 import { editorTexts } from '../texts'
 import { formatShape, placeholderOfShape } from './describe-shape'
+import { fieldMessages } from './field-messages'
 import { ProblemFixes } from './fix-buttons'
 import { formFields, isFieldRelevant } from './schema-fields'
 
@@ -55,7 +57,7 @@ export function typedInputOf({ path, port }: Diagnostic, node: GraphNode, { wire
 }
 
 /** A field for each input without a wire. */
-export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Diagnostic[] }) {
+export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Problem[] }) {
   const texts = editorTexts.inspector
   const store = useEditorStore()
   const view = useEditor((state) => state.compiled.views[node.id])
@@ -75,7 +77,6 @@ export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; bri
       {open.map(({ port, title, type, value }) => {
         const shape = ports[port]?.shape
         const problems = diagnostics.filter((one) => typedInputOf(one, node, graph) === port)
-        const messageOf = (wanted: Diagnostic['severity']) => problems.find(({ severity }) => severity === wanted)?.message
         return (
           <Promotable
             key={port}
@@ -93,8 +94,7 @@ export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; bri
                       {action}
                     </span>
                   }
-                  error={messageOf('error')}
-                  warning={messageOf('warning')}
+                  {...fieldMessages(problems)}
                 >
                   <TextInput
                     mono

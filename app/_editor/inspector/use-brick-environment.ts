@@ -15,7 +15,7 @@ export function useBrickEnvironment(node: GraphNode): FormEnvironment & { output
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
   const edited = useEditor((state) => state.dry.inputs[node.id])
-  const all = useEditor((state) => state.compiled.result.diagnostics)
+  const all = useEditor((state) => state.compiled.problems)
   const view = useEditor((state) => state.compiled.views[node.id])
   const brickLayout = useBrickLayouts().get(node.id)
   const ss58Prefix = useSs58Prefix()
@@ -46,7 +46,8 @@ export function useBrickEnvironment(node: GraphNode): FormEnvironment & { output
       ),
     [brickLayout],
   )
-  const diagnostics = useMemo(() => all.filter((one) => one.node === node.id), [all, node.id])
+  // A field’s frame shows what is unfinished, so that the widgets inside it mark only what is wrong.
+  const diagnostics = useMemo(() => all.filter((one) => one.node === node.id && one.kind !== 'unfinished'), [all, node.id])
   const trace = useMemo(() => (result ? traceOf(result, node.id, seenBy) : undefined), [result, node.id, seenBy])
   const notes = useMemo(() => (run.state === 'done' ? currentNotes(run, node, seenBy) : {}), [run, node, seenBy])
   return useMemo(

@@ -1,5 +1,5 @@
 'use client'
-import { ArrowRight, CircleAlert, Trash2 } from 'lucide-react'
+import { ArrowRight, Trash2 } from 'lucide-react'
 import { labelOfPort } from '@/app/_graph/brick-layout'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
 import { Button } from '@/app/_ui/controls/button'
@@ -10,8 +10,10 @@ import { useMenuEntries } from '../commands/use-menu'
 import { useRun } from '../commands/use-run'
 import { traceOf } from '../dry-run/view'
 import { samePort } from '../edit/nodes'
+import { PROBLEM_STYLES, ProblemMark } from '../show/problem-mark'
 import { formatTypeName } from '../show/type-name'
 import { useEditor, useEditorStore } from '../state/context'
+import { shownProblems } from '../state/shown-problems'
 import { previewJson } from './data/preview-json'
 import { ProblemFixes } from './fix-buttons'
 import { wireTexts as texts } from './wire-texts'
@@ -24,7 +26,7 @@ export function WirePanel({ wire }: { wire: Wire }) {
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
   const readOnly = useEditor((state) => state.readOnly)
-  const all = useEditor((state) => state.compiled.result.diagnostics)
+  const all = useEditor(shownProblems)
   const graph = useEditor((state) => state.history.present)
   // Traces and pins belong to the built-in brick that gives the value.
   const { node: origin, port } = innerOutput(expandGraph(graph), wire.from)
@@ -71,8 +73,8 @@ export function WirePanel({ wire }: { wire: Wire }) {
         ))}
       </div>
       {problems.map((problem) => (
-        <div key={problem.code} className="flex gap-2 rounded-2 bg-bad-soft px-2.5 py-2 text-xs">
-          <CircleAlert size={13} aria-hidden="true" className="mt-0.5 shrink-0 text-bad" />
+        <div key={problem.code} className={`flex gap-2 rounded-2 px-2.5 py-2 text-xs ${PROBLEM_STYLES[problem.kind].fill}`}>
+          <ProblemMark kind={problem.kind} isDecorative className="mt-0.5" />
           <div className="min-w-0">
             <p className="break-words">{problem.message}</p>
             <ProblemFixes diagnostics={[problem]} className="mt-1.5" />

@@ -1,5 +1,4 @@
 'use client'
-import { CircleAlert, TriangleAlert } from 'lucide-react'
 import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { BrickTile } from '@/app/_graph/marks/brick-icon'
 import { TypeGlyph } from '@/app/_graph/marks/type-glyph'
@@ -16,9 +15,11 @@ import { failingBrick } from '../dry-run/failing-brick'
 import { staleReason } from '../dry-run/stale-reason'
 import { marksOf, outcomeSentence } from '../dry-run/view'
 import { summariseGraph } from '../edit/summary'
+import { PROBLEM_STYLES, ProblemMark } from '../show/problem-mark'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
 import { formatPortValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
+import { mostUrgent } from '../state/shown-problems'
 import { cardTexts } from '../texts/cards'
 import { dataTexts } from '../texts/data'
 
@@ -84,11 +85,9 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
               const value = port && trace?.outputs[port.id]
               const fault = trace?.fault?.message ?? (id === blamed ? result?.reason?.message : undefined)
               const hasFailed = run.state === 'done' && fault !== undefined && !staleReason(run.graph, graph, id)
-              const diagnostics = compiled.result.diagnostics.filter(({ node }) => node === id)
               const problem = hasFailed
-                ? { severity: 'error', message: `${dataTexts.failure}: ${fault.split('\n')[0]}` }
-                : (diagnostics.find(({ severity }) => severity === 'error') ?? diagnostics[0])
-              const Mark = problem?.severity === 'warning' ? TriangleAlert : CircleAlert
+                ? ({ kind: 'wrong', message: `${dataTexts.failure}: ${fault.split('\n')[0]}` } as const)
+                : mostUrgent(compiled.problems.filter(({ node }) => node === id))
               return (
                 <button
                   key={id}
@@ -112,8 +111,8 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
                       {brickLayout.isCustom && <CustomMark />}
                     </span>
                     {problem ? (
-                      <span className={cx('flex gap-1 text-xs', problem.severity === 'warning' ? 'text-warn' : 'text-bad')}>
-                        <Mark size={13} aria-hidden="true" className="mt-0.5 shrink-0" />
+                      <span className={cx('flex gap-1 text-xs', PROBLEM_STYLES[problem.kind].text)}>
+                        <ProblemMark kind={problem.kind} isDecorative className="mt-0.5" />
                         <span className="wrap-anywhere">{problem.message}</span>
                       </span>
                     ) : (

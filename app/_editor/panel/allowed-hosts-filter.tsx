@@ -1,6 +1,7 @@
 'use client'
 import { useLayoutEffect } from 'react'
 import { learnAllowedHosts, withoutAllowedHosts } from '../../_client/allowed-hosts'
+import { withProblems } from '../state/compiled'
 import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
 
@@ -35,6 +36,6 @@ function dropAllowed(store: EditorStore): void {
   const { compiled } = store.getState()
   const diagnostics = withoutAllowedHosts(compiled.result.diagnostics)
   if (diagnostics.length === compiled.result.diagnostics.length) return
-  const worst = new Map([...compiled.worst].filter(([id]) => diagnostics.some(({ node }) => node === id)))
-  store.setState({ compiled: { ...compiled, result: { ...compiled.result, diagnostics }, worst } })
+  const result = { ...compiled.result, diagnostics }
+  store.setState({ compiled: withProblems({ ...compiled, result }, withoutAllowedHosts(compiled.problems)) })
 }

@@ -1,10 +1,12 @@
 'use client'
-import { ChevronUp, CircleAlert, TriangleAlert } from 'lucide-react'
+import { ChevronUp } from 'lucide-react'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { ErrorBoundary } from '@/app/_ui/layout/error-boundary'
 import { lazyComponent } from '../../_ui/lazy-component'
+import { ProblemMark } from '../show/problem-mark'
 import { useEditor, useEditorStore } from '../state/context'
+import { countProblems, shownProblems } from '../state/shown-problems'
 import type { PanelTab } from '../state/store'
 import { editorTexts } from '../texts'
 
@@ -13,6 +15,7 @@ const OpenPanel = lazyComponent(() => import('./open-panel').then(({ OpenPanel }
 })
 const CompileStatus = lazyComponent(() => import('./compile-status').then(({ CompileStatus }) => CompileStatus))
 const RunStatus = lazyComponent(() => import('./run-status').then(({ RunStatus }) => RunStatus))
+const NextStep = lazyComponent(() => import('./next-step').then(({ NextStep }) => NextStep))
 const RunNotice = lazyComponent(() => import('./run-notice').then(({ RunNotice }) => RunNotice))
 const AllowedHostsFilter = lazyComponent(() => import('./allowed-hosts-filter').then((found) => found.AllowedHostsFilter), { rare: true })
 
@@ -38,14 +41,14 @@ export function BottomPanel() {
 
 function Strip() {
   const store = useEditorStore()
-  const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
-  const errors = diagnostics.filter(({ severity }) => severity === 'error').length
+  const problems = useEditor(shownProblems)
   const empty = useEditor((state) => state.history.present.nodes.length === 0)
   const Status = useEditor((state) => state.dry.run.state === 'done') ? RunStatus : CompileStatus
   const texts = editorTexts.panel
   const open = (panel: PanelTab) => store.getState().set({ panel })
-  const Icon = errors > 0 ? CircleAlert : TriangleAlert
-  const count = empty ? 0 : diagnostics.length
+  const count = countProblems(problems)
+  const isOnlyUnfinished = count === 0 && problems.length > 0
+  const kind = problems.some((one) => one.kind === 'wrong') ? 'wrong' : 'warning'
   return (
     <section
       aria-label={texts.label}
@@ -55,9 +58,9 @@ function Strip() {
         size="sm"
         variant="ghost"
         onClick={() => open('problems')}
-        icon={count > 0 ? <Icon size={13} aria-hidden="true" className={errors > 0 ? 'text-bad' : 'text-warn'} /> : undefined}
+        icon={count > 0 ? <ProblemMark kind={kind} isDecorative /> : undefined}
       >
-        {editorTexts.problemCount(count)}
+        {isOnlyUnfinished ? editorTexts.toDo : editorTexts.problemCount(count)}
       </Button>
       {(['workers', 'steps', 'calls'] as const).map((tab) => (
         <Button key={tab} size="sm" variant="ghost" className="text-ink-3" onClick={() => open(tab)}>
@@ -65,6 +68,7 @@ function Strip() {
         </Button>
       ))}
       <span className="ml-auto flex min-w-0 items-center gap-4 pr-1 text-ink-2">
+        {!empty && <NextStep />}
         {empty ? editorTexts.empty.missing : <Status />}
         <IconButton
           size="sm"

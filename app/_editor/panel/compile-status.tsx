@@ -1,16 +1,15 @@
 'use client'
-import { CircleAlert, CircleCheck } from 'lucide-react'
+import { CircleCheck } from 'lucide-react'
 import { useMemo } from 'react'
 import { CopyButton } from '@/app/_ui/controls/copy-button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
-import { cx } from '../../_ui/cx'
 import { shortenId } from '../../_ui/format'
 import { reachOf } from '../edit/reach'
 import { useEditor, useEditorStore } from '../state/context'
 import { useBundleId } from '../state/use-bundle-id'
 import { editorTexts } from '../texts'
 
-/** Shows whether the graph compiles, its bundle id, and what the bundle may access. */
+/** Once the graph compiles, shows its bundle id and what the bundle may access. */
 export function CompileStatus() {
   const { result } = useEditor((state) => state.compiled)
   const bundleId = useBundleId()
@@ -21,11 +20,13 @@ export function CompileStatus() {
     return reachOf(history.present, catalogue, result.compiled?.permissions)
   }, [store, result])
   return (
-    <span className="flex items-center gap-4">
-      <span className={cx('flex items-center gap-1.5', !result.ok && 'text-bad')}>
-        {result.ok ? <CircleCheck size={13} aria-hidden="true" className="text-ok" /> : <CircleAlert size={13} aria-hidden="true" />}
-        {result.ok ? editorTexts.compiles : editorTexts.doesNotCompile}
-      </span>
+    <span className="flex items-center gap-4 whitespace-nowrap">
+      {result.ok && (
+        <span className="flex items-center gap-1.5">
+          <CircleCheck size={13} aria-hidden="true" className="text-ok" />
+          {editorTexts.compiles}
+        </span>
+      )}
       {bundleId ? (
         <span className="flex items-center">
           <span data-testid="bundle-id" data-bundle-id={bundleId} title={bundleId} className="figures">

@@ -3,9 +3,11 @@ import { ChevronDown } from 'lucide-react'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Tabs } from '@/app/_ui/controls/tabs'
 import { useEditor, useEditorStore } from '../state/context'
+import { countProblems, shownProblems } from '../state/shown-problems'
 import type { PanelTab } from '../state/store'
 import { editorTexts } from '../texts'
 import { CallData } from './call-data'
+import { NextStep } from './next-step'
 import { PerWorker } from './per-worker'
 import { Problems } from './problems'
 import { RunStatus } from './run-status'
@@ -14,7 +16,10 @@ import { Steps } from './steps'
 /** The expanded panel, with tabs for workers, steps, call data and problems. */
 export function OpenPanel({ tab }: { tab: PanelTab }) {
   const store = useEditorStore()
-  const problems = useEditor((state) => state.compiled.result.diagnostics.length)
+  const problems = useEditor(shownProblems)
+  const problemCount = countProblems(problems)
+  const problemsTab =
+    problemCount === 0 && problems.length > 0 ? { label: editorTexts.toDo } : { label: editorTexts.panel.problems, count: problemCount }
   const steps = useEditor((state) => (state.dry.run.state === 'done' ? Object.keys(state.dry.run.result.steps).length : 0))
   const texts = editorTexts.panel
   return (
@@ -29,12 +34,13 @@ export function OpenPanel({ tab }: { tab: PanelTab }) {
           { value: 'workers', label: texts.workers, content: <PerWorker /> },
           { value: 'steps', label: texts.steps, ...(steps > 0 ? { count: steps } : {}), content: <Steps /> },
           { value: 'calls', label: texts.calls, content: <CallData /> },
-          { value: 'problems', label: texts.problems, count: problems, content: <Problems /> },
+          { value: 'problems', ...problemsTab, content: <Problems /> },
         ]}
         end={
           <>
             {/* The tabs keep their width, and a long message is cut. */}
-            <div className="flex max-w-[calc(100cqw-25rem)] overflow-hidden whitespace-nowrap">
+            <div className="flex max-w-[calc(100cqw-25rem)] items-center gap-4 overflow-hidden whitespace-nowrap">
+              <NextStep />
               <RunStatus />
             </div>
             <IconButton

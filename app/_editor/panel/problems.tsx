@@ -1,45 +1,37 @@
 'use client'
-import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
+import { CircleCheck } from 'lucide-react'
 import { TextLink } from '@/app/_ui/controls/text-link'
-import { type Diagnostic, fixesOf } from '@/engine/core'
+import { fixesOf } from '@/engine/core'
 import { docsHref } from '../../_ui/docs-href'
-import { focusField } from '../inspector/first-field'
 import { FixButtons, ProblemFixes } from '../inspector/fix-buttons'
 import { firstLine } from '../inspector/widgets/code/locate-issue'
-import { goToStep, useStepName } from '../show/step-names'
+import { ProblemMark } from '../show/problem-mark'
+import { useStepName } from '../show/step-names'
+import { useRevealProblem } from '../show/use-reveal-problem'
 import { needsTrial } from '../state/can-offer-fix'
-import { useEditor, useEditorStore } from '../state/context'
+import { useEditor } from '../state/context'
+import { shownProblems } from '../state/shown-problems'
 import { editorTexts } from '../texts'
 
 /** Each trial of a fix compiles the whole graph again after every edit. Later rows get their trial in the inspector of their brick. */
 const MAX_TRIED_ROWS = 10
 
-/** Lists all diagnostics of the compiler, each with its location and its fix, if it has one. */
+/** The index of all steps and problems, each with its location and its fix, if it has one. */
 export function Problems() {
-  const store = useEditorStore()
   const nameOf = useStepName()
-  const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
-  /** Selects the diagnostic’s brick, and focuses the invalid field. */
-  function revealProblem({ node, path, port, inside }: Diagnostic, root: ParentNode) {
-    // A setting or an input that a custom brick exposes is corrected on the instance.
-    const id = path === undefined && port === undefined ? (inside?.node ?? node) : node
-    if (id === undefined || !goToStep(store.getState(), id)) return
-    const field = path?.split('.')[0]
-    // The focus waits two frames, until the brick’s form has rendered.
-    if (field !== undefined) requestAnimationFrame(() => requestAnimationFrame(() => focusField(root, field)))
-  }
-  if (diagnostics.length === 0)
+  const revealProblem = useRevealProblem()
+  const problems = useEditor(shownProblems)
+  if (problems.length === 0)
     return (
       <p className="flex items-center gap-2 p-4 text-sm">
         <CircleCheck size={15} aria-hidden="true" className="text-ok" />
         {editorTexts.problemCount(0)}
       </p>
     )
-  const untried = new Set(diagnostics.filter((one) => fixesOf(one).some(needsTrial)).slice(MAX_TRIED_ROWS))
+  const untried = new Set(problems.filter((one) => fixesOf(one).some(needsTrial)).slice(MAX_TRIED_ROWS))
   return (
     <ul>
-      {diagnostics.map((one, index) => {
-        const Icon = one.severity === 'error' ? CircleAlert : TriangleAlert
+      {problems.map((one, index) => {
         const fixes = fixesOf(one)
         // Several fixes get a line of their own, so that they do not squeeze the message.
         const layout = fixes.length > 1 ? 'basis-full pb-1 pl-6.5' : 'max-lg:basis-full max-lg:pl-6.5 lg:max-w-1/3'
@@ -49,19 +41,14 @@ export function Problems() {
             key={index}
             className="flex min-h-row flex-wrap items-center gap-x-3 gap-y-1 border-line border-t px-4 py-1 text-xs first:border-t-0"
           >
-            <Icon
-              size={14}
-              role="img"
-              aria-label={one.severity}
-              className={one.severity === 'error' ? 'shrink-0 text-bad' : 'shrink-0 text-warn'}
-            />
+            <ProblemMark kind={one.kind} size={14} />
             {one.node === undefined ? (
               <span className="min-w-0 flex-1">{one.message}</span>
             ) : (
               <button
                 type="button"
                 className="group flex min-h-6 min-w-0 flex-1 items-center gap-3 rounded-2 text-left pointer-coarse:min-h-11"
-                onClick={({ currentTarget }) => revealProblem(one, currentTarget.closest('[data-inner-editor]') ?? document)}
+                onClick={() => revealProblem(one)}
               >
                 <span className="w-32 shrink-0 break-words font-medium group-hover:text-accent max-md:w-20">
                   {nameOf(one.inside?.node ?? one.node)}
@@ -69,9 +56,11 @@ export function Problems() {
                 <span className="min-w-0 flex-1">{firstLine(one.message)}</span>
               </button>
             )}
-            <TextLink href={docsHref(one.code)} className="figures shrink-0 font-normal text-2xs">
-              {one.code}
-            </TextLink>
+            {one.kind !== 'unfinished' && (
+              <TextLink href={docsHref(one.code)} className="figures shrink-0 font-normal text-2xs">
+                {one.code}
+              </TextLink>
+            )}
             {untried.has(one) ? (
               <FixButtons fixes={fixes.filter((fix) => !needsTrial(fix))} className={layout} />
             ) : (

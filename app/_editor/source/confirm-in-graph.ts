@@ -10,7 +10,7 @@ import {
   type ReaderInGraph,
   type SourceChoices,
 } from '@/engine/workflow/source'
-import { exampleValues } from '../catalogue/brick-metadata'
+import { initialSettings } from '../catalogue/brick-metadata'
 import { addNode, connect, samePort } from '../edit/nodes'
 import { resolveCurrentInputs } from '../inspector/data/current-inputs'
 import type { DryRunState } from '../state/dry-run'
@@ -59,9 +59,9 @@ export function startingChoices(
   mayChangeFormat: boolean,
 ): SourceChoices {
   const brick = findBrick(catalogue, node.brick, node.version)
-  const examples = brick ? exampleValues(brick, {}) : {}
+  const initial = brick ? initialSettings(brick, {}) : {}
   // A brick fresh from the palette says nothing about the response.
-  if (Object.entries(node.config).every(([name, value]) => value === examples[name])) return mayChangeFormat ? {} : { format }
+  if (Object.entries(node.config).every(([name, value]) => value === initial[name])) return mayChangeFormat ? {} : { format }
   if (confirmed) return choicesAfter({ format, confirmed }, text, mayChangeFormat)
   return mayChangeFormat && hasOtherFormat(text, format) ? {} : choicesOfReader(format, node.config, text)
 }

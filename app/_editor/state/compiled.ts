@@ -1,4 +1,14 @@
-import { type Catalogue, type CompileResult, compile, type Diagnostic, type Graph, type NodeView } from '@/engine/core'
+import {
+  type Catalogue,
+  type CompileResult,
+  compile,
+  type Diagnostic,
+  findBrick,
+  type Graph,
+  type GraphNode,
+  type NodeView,
+} from '@/engine/core'
+import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
 import { type Answers, answersOf, openQuestionsOf, withAnswerRows } from '../frequency/answers'
 import { listProblems, type Problem } from './problems'
@@ -14,7 +24,7 @@ export interface Compiled {
   answers?: Answers
   /** What the editor shows of the compiler’s findings, in the order of the flow. */
   problems: readonly Problem[]
-  /** The highest severity among each brick’s diagnostics. */
+  /** The highest severity among each brick’s wrong entries and warnings. */
   worst: ReadonlyMap<string, Diagnostic['severity']>
 }
 
@@ -22,20 +32,41 @@ export interface Compiled {
 export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compiled): Compiled {
   const result = compile(graph, catalogue)
   const views: Record<string, NodeView> = {}
-  for (const { id } of graph.nodes) {
-    const view = result.nodes[id]
+  for (const node of graph.nodes) {
+    const { id } = node
+    const view = shownView(node, result.nodes[id], catalogue)
     const previousView = before?.views[id]
     const empty = view && Object.keys(view.inputs).length === 0 && Object.keys(view.outputs).length === 0
     const broken = empty && result.diagnostics.some(({ node, severity }) => node === id && severity === 'error')
     if (view && !broken) views[id] = view
     else if (view && previousView) views[id] = { ...previousView, ...(view.part ? { part: view.part } : {}), agreed: view.agreed }
   }
-  const worst = new Map<string, Diagnostic['severity']>()
-  for (const { node, severity } of result.diagnostics) if (node !== undefined && worst.get(node) !== 'error') worst.set(node, severity)
   const ready = readyPartOf(graph, catalogue, result)
   const answers = answersOf(graph, catalogue)
   const problems = listProblems(graph, catalogue, result.diagnostics, openQuestionsOf(answers))
-  return { result, ready, views: withAnswerRows(views, answers), answers, problems, worst }
+  return withProblems({ result, ready, views: withAnswerRows(views, answers), answers }, problems)
+}
+
+/** Replaces the diagnostics of a graph’s compile result, and lists its problems again. */
+export const withDiagnostics = (compiled: Compiled, diagnostics: Diagnostic[], graph: Graph, catalogue: Catalogue): Compiled =>
+  withProblems({ ...compiled, result: { ...compiled.result, diagnostics } }, listProblems(graph, catalogue, diagnostics))
+
+/** Completes a compile result with its problems. */
+export function withProblems(compiled: Omit<Compiled, 'problems' | 'worst'>, problems: readonly Problem[]): Compiled {
+  const worst = new Map<string, Diagnostic['severity']>()
+  for (const { node, kind, severity } of problems)
+    if (node !== undefined && kind !== 'unfinished' && worst.get(node) !== 'error') worst.set(node, severity)
+  return { ...compiled, problems, worst }
+}
+
+function shownView({ brick: id, version, config }: GraphNode, view: NodeView | undefined, catalogue: Catalogue): NodeView | undefined {
+  const brick = findBrick(catalogue, id, version)
+  if (!view || !brick?.editor?.fixedPorts) return view
+  return {
+    ...view,
+    inputs: withoutExamplePorts(brick, config, 'inputs', view.inputs),
+    outputs: withoutExamplePorts(brick, config, 'outputs', view.outputs),
+  }
 }
 
 export * as presets from '../catalogue/presets'

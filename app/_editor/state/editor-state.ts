@@ -88,6 +88,8 @@ export interface EditorState {
   carried: { id: string; over: string | undefined; brick?: Brick } | undefined
   /** The note or group whose text is being edited on the canvas. */
   editing: string | undefined
+  /** The problems that there were when the user began to type in a brick’s form. It is undefined while the user is not typing. */
+  beforeTyping: Compiled['problems'] | undefined
   /** Applies an edit. Consecutive edits with the same `merge` are one undo step. An asynchronous edit is a function of the current graph. */
   commit: (edit: Edit | ((now: Graph) => Edit), merge?: string) => void
   /** Commits an edit that adds bricks, wires or notes. It moves them to free space if they would overlap others, and does the plumbing. */
@@ -130,6 +132,7 @@ export interface EditorState {
         | 'wiring'
         | 'carried'
         | 'editing'
+        | 'beforeTyping'
       >
     >,
   ) => void

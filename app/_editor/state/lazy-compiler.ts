@@ -1,4 +1,6 @@
+import type { Diagnostic } from '@/engine/core'
 import { loadCode } from '../../_ui/load-code'
+import { problemTexts } from '../texts/problems'
 import type { Compiled, compileGraph, keepGuardsLast, plumb, presets, withoutTestedRanges } from './compiled'
 
 let loaded: typeof import('./compiled') | undefined
@@ -22,28 +24,27 @@ export async function loadCompiler(): Promise<void> {
   loaded ??= await loadCode(() => import('./compiled'))
 }
 
+const NO_SETTLE: Diagnostic = {
+  severity: 'warning',
+  code: 'no_settle',
+  message: 'This workflow writes nothing to a chain and sends no message. Add a Feed write, a Contract write or a Notify before deploying.',
+}
+
+const NO_TRIGGER: Diagnostic = {
+  severity: 'error',
+  code: 'no_trigger',
+  message: 'This workflow has no trigger. Add one, such as Manual or Cron.',
+  fix: { kind: 'add-node', title: 'Add a Manual trigger', brick: 'manual' },
+}
+
 /** The compiler’s result for an empty graph. A test keeps the two equal. */
 export const EMPTY_COMPILED: Compiled = {
-  result: {
-    ok: false,
-    diagnostics: [
-      {
-        severity: 'warning',
-        code: 'no_settle',
-        message:
-          'This workflow writes nothing to a chain and sends no message. Add a Feed write, a Contract write or a Notify before deploying.',
-      },
-      {
-        severity: 'error',
-        code: 'no_trigger',
-        message: 'This workflow has no trigger. Add one, such as Manual or Cron.',
-        fix: { kind: 'add-node', title: 'Add a Manual trigger', brick: 'manual' },
-      },
-    ],
-    nodes: {},
-  },
+  result: { ok: false, diagnostics: [NO_SETTLE, NO_TRIGGER], nodes: {} },
   views: {},
   answers: new Map(),
-  problems: [],
+  problems: [
+    { ...NO_TRIGGER, kind: 'unfinished', message: problemTexts.addTrigger },
+    { ...NO_SETTLE, kind: 'unfinished', message: problemTexts.addOutput },
+  ],
   worst: new Map(),
 }

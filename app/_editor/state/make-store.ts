@@ -109,6 +109,7 @@ export function makeStore(
       moving: undefined,
       carried: undefined,
       editing: undefined,
+      beforeTyping: undefined,
       commit: (edit, merge) => {
         if (readOnly) return
         const { history } = get()

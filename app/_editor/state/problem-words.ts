@@ -1,5 +1,4 @@
-import type * as z from 'zod'
-import { type Brick, readSettings } from '@/bricks/kit'
+import { type Brick, omittedExamples, readSettings } from '@/bricks/kit'
 import { type Catalogue, type Diagnostic, findBrick, type GraphNode, portsOf } from '@/engine/core'
 import { problemTexts as texts } from '../texts/problems'
 
@@ -7,8 +6,17 @@ import { problemTexts as texts } from '../texts/problems'
 export function inFormWords<Finding extends Diagnostic>(finding: Finding, node: GraphNode | undefined, catalogue: Catalogue): Finding {
   const brick = node && findBrick(catalogue, node.brick, node.version)
   const message = node && brick ? describeAtBrick(finding, node, brick) : describeWorkflow(finding)
-  return message === undefined ? finding : { ...finding, message }
+  const worded = { ...finding, message: message ?? finding.message }
+  // Only a source’s example can be tried, on demo data. Any other would make a brick look finished, and do the wrong thing.
+  const offersExample = node && finding.path !== undefined && MISSING_CODES.has(finding.code) && hasExample(brick, node, finding.path)
+  if (offersExample && brick?.kind !== 'observe') delete worded.fix
+  return worded
 }
+
+const MISSING_CODES = new Set(['setting_missing', 'example_default'])
+
+const hasExample = (brick: Brick | undefined, { config }: GraphNode, path: string): boolean =>
+  brick !== undefined && omittedExamples(brick, config).some(({ name }) => name === path)
 
 function describeWorkflow({ code }: Diagnostic): string | undefined {
   if (code === 'no_trigger') return texts.addTrigger
@@ -20,14 +28,9 @@ function describeAtBrick({ code, path, port, message, inside }: Diagnostic, node
   if (code === 'unreachable') return texts.connectToTrigger
   if (code === 'unwired_input' && port !== undefined) return texts.connect(portsOf(brick, node.config)[port]?.title ?? port)
   if (path === undefined) return undefined
-  if (code !== 'setting_missing' && code !== 'example_default') return message.replace(`“${path}”: `, '')
-  const title = settingTitle(brick, path)
+  const example = MISSING_CODES.has(code) ? omittedExamples(brick, node.config).find(({ name }) => name === path) : undefined
+  if (!example) return message.replace(`“${path}”: `, '')
   const config = readSettings(brick, node.config).data
-  return (config && brick.editor?.describeMissing?.(config)) ?? (title && texts.enter(title))
-}
-
-/** Returns the label of a setting’s field. */
-export function settingTitle(brick: Brick, name: string): string | undefined {
-  const fields: Readonly<Record<string, z.ZodType | undefined>> = brick.config.shape
-  return Object.hasOwn(fields, name) ? fields[name]?.meta()?.title : undefined
+  const step = (config && brick.editor?.describeMissing?.(config)) ?? texts.enter(example.title)
+  return code === 'example_default' ? texts.usesExample(step, example.value) : step
 }

@@ -1,4 +1,5 @@
-import { type Catalogue, type Diagnostic, type Graph, type GraphNode, pathIn, valueAt } from '@/engine/core'
+import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, pathIn, valueAt } from '@/engine/core'
+import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { withoutRepeatedDemands } from '../edit/plumbing/demands'
 import { inFormWords } from './problem-words'
 
@@ -53,10 +54,11 @@ export function listProblems(
   diagnostics: readonly Diagnostic[],
   editorSteps: readonly Problem[] = [],
 ): Problem[] {
-  if (graph.nodes.length === 0) return []
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]))
   const nodeOf = ({ node }: Diagnostic) => (node === undefined ? undefined : nodes.get(node))
-  const classified = diagnostics.map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
+  const classified = diagnostics
+    .filter((one) => !isAtExamplePort(one, nodeOf(one), catalogue))
+    .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
   const causes = withoutRepeatedDemands(graph, withoutConsequences(classified, graph)).map((problem) =>
     inFormWords(problem, nodeOf(problem), catalogue),
   )
@@ -67,6 +69,13 @@ export function listProblems(
   }
   const withinBrick = causes.toSorted((a, b) => rankInBrick(a) - rankInBrick(b))
   return [...withinBrick, ...editorSteps].toSorted((a, b) => positionOf(a) - positionOf(b))
+}
+
+/** Whether a finding asks for a wire at an input that the card does not show, because only an example has it. */
+function isAtExamplePort({ code, port }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): boolean {
+  const brick = node && findBrick(catalogue, node.brick, node.version)
+  if (!node || !brick || code !== 'unwired_input' || port === undefined) return false
+  return !Object.hasOwn(withoutExamplePorts(brick, node.config, 'inputs', { [port]: true }), port)
 }
 
 /** A brick’s settings come before its wires, because they decide which ports it has. */

@@ -45,7 +45,6 @@ export const cardTexts = {
   },
   contracts: (n: number) => (n === 1 ? '1 contract' : `${n} contracts`),
   secrets: (n: number) => (n === 0 ? 'No secrets' : n === 1 ? '1 secret' : `${n} secrets`),
-  nthOf: (n: number, of: number) => `${n} of ${of}`,
   customBrick: 'Custom brick',
   partlySkipped: 'Partly skipped',
 } as const

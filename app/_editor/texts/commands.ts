@@ -7,7 +7,7 @@ export const commandTexts = {
     addFirst: 'Add a brick first.',
     addBoth: 'Add a trigger and a brick first.',
     addWrite: 'Add a brick that writes to a chain or sends a message first.',
-    fixFirst: (n: number) => `Fix ${n === 1 ? 'the problem' : `the ${n} problems`} first.`,
+    finishFirst: (step: string) => `The workflow is not complete. ${step}`,
     selectOne: 'Select one brick first.',
     selectSome: 'Select a brick first.',
     noProblem: 'No brick has a problem.',

@@ -4,7 +4,6 @@ export const guideTexts = {
   missing: {
     title: 'Before it can be deployed',
     short: (n: number) => (n === 1 ? '1 thing is missing' : `${n} things are missing`),
-    add: { trigger: 'Add a trigger', agree: 'Add an agreement', settle: 'Add a chain write or a message' },
     problem: (brick: string | undefined, message: string) => (brick === undefined ? message : `${brick}: ${message}`),
   },
 } as const

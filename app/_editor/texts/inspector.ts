@@ -33,11 +33,11 @@ export const inspectorTexts = {
     writes: 'Writes',
     writesNothing: 'Nothing yet',
     bundle: 'Bundle',
-    noBundle: 'Fix the problems to get a bundle.',
+    noBundle: 'The bundle is made once the workflow is complete.',
     incomplete: 'Shown when the workflow compiles.',
     selected: (what: string) => `${what} selected`,
     withAll: 'Apply to all',
-    moreProblems: (n: number) => (n === 1 ? '1 problem elsewhere' : `${n} problems elsewhere`),
+
     help: 'Help',
     more: 'More',
     moreSettings: 'More settings',

@@ -7,8 +7,11 @@ const inSentence = (title: string): string => title.replace(/^[A-Z](?![A-Z])/, (
 /** The steps that an unfinished workflow still needs. */
 export const problemTexts = {
   addTrigger: 'Add a trigger, which says when the workflow runs.',
-  addOutput: 'Add a brick that writes or sends the result.',
+  addOutput: 'Add a brick that writes or sends something.',
   connectToTrigger: 'Connect this brick to the trigger.',
+  usesExample: (step: string, example: unknown) =>
+    `${step} Until then, ${typeof example === 'string' ? `the example “${example}”` : 'an example'} is used.`,
+  next: (brick: string | undefined, step: string) => (brick === undefined ? `Next: ${step}` : `Next, in ${brick}: ${step}`),
   connect: (input: string) => `Connect “${input}”.`,
   enter: (title: string) => (ENDS_IN_PREPOSITION.test(title) ? `Enter a value for “${title}”.` : `Enter the ${inSentence(title)}.`),
 } as const

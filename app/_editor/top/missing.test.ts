@@ -4,14 +4,14 @@ import { catalogueOf, emptyGraph, type Graph } from '@/engine/core'
 import { addNode } from '../edit/nodes'
 import { answerGuide, guideChoices, guideStep } from '../empty/guide'
 import { compileGraph } from '../state/compiled'
-import { missingRequirements } from './missing'
+import { deployBlockers } from './missing'
 
 const catalogue = catalogueOf(bricks)
-const missing = (graph: Graph) => missingRequirements(graph, catalogue, compileGraph(graph, catalogue)).map(({ id }) => id)
+const missing = (graph: Graph) => deployBlockers(compileGraph(graph, catalogue)).map(({ code }) => code)
 
 describe('what is missing for a deployment', () => {
-  it('names trigger, agreement and write on an empty canvas', () => {
-    expect(missing(emptyGraph())).toEqual(['trigger', 'agree', 'settle'])
+  it('names the trigger and the write on an empty canvas', () => {
+    expect(missing(emptyGraph())).toEqual(['no_trigger', 'no_settle'])
   })
 
   it('shrinks with each answer of the guide, to nothing', () => {
@@ -26,21 +26,11 @@ describe('what is missing for a deployment', () => {
 
   it('asks for no write to a chain where somebody is told', () => {
     const { graph } = addNode(emptyGraph(), { id: 'notify', version: 1 }, { x: 0, y: 0 })
-    expect(missing(graph)).not.toContain('settle')
+    expect(missing(graph)).not.toContain('no_settle')
   })
 
-  it('leads to the brick that has an error', () => {
-    const { graph, id } = addNode(emptyGraph(), { id: 'median', version: 1 }, { x: 0, y: 0 })
-    const listed = missingRequirements(graph, catalogue, compileGraph(graph, catalogue))
-    expect(listed.map(({ id: one }) => one)).toContain('trigger')
-    expect(listed).toContainEqual(expect.objectContaining({ kind: 'mend', node: id, text: expect.stringMatching(/^Median: /) }))
-  })
-
-  it('asks for no agreement where every worker has the same value anyway', () => {
-    const hook = addNode(emptyGraph(), { id: 'webhook', version: 1 }, { x: 0, y: 0 }, { trustGateway: true })
-    const read = addNode(hook.graph, { id: 'json-select', version: 1 }, { x: 300, y: 0 })
-    expect(missing(read.graph)).not.toContain('agree')
-    const fetch = addNode(emptyGraph(), { id: 'http-fetch', version: 1 }, { x: 0, y: 0 })
-    expect(missing(fetch.graph)).toContain('agree')
+  it('lists the steps in the order of the flow', () => {
+    const { graph } = addNode(emptyGraph(), { id: 'median', version: 1 }, { x: 0, y: 0 })
+    expect(missing(graph)).toEqual(['no_trigger', 'unwired_input', 'no_settle'])
   })
 })

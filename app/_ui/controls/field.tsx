@@ -18,6 +18,12 @@ export function useFieldControl(): { id?: string; 'aria-describedby'?: string; '
   return { id: field.controlId, 'aria-describedby': field.describedBy, ...(field.invalid ? { 'aria-invalid': true as const } : {}) }
 }
 
+function toneOf({ error, step, warning }: Record<'error' | 'step' | 'warning', string | undefined>): string {
+  if (error !== undefined) return 'text-bad'
+  if (step !== undefined) return 'text-accent'
+  return warning === undefined ? 'text-ink-3' : 'text-warn'
+}
+
 /** A label above a control, a hint beside the label, and a line below that is reserved for an error to avoid a layout shift. */
 export function Field({
   label,
@@ -25,6 +31,7 @@ export function Field({
   help,
   error,
   warning,
+  step,
   optional = false,
   group = false,
   reserveError = true,
@@ -39,6 +46,8 @@ export function Field({
   error?: string | undefined
   /** Replaces the help text. Unlike an error, it does not have to be fixed. */
   warning?: string | undefined
+  /** Replaces the help text, and says what is still to do in this field. */
+  step?: string | undefined
   optional?: boolean
   /** Renders a labelled group, for several controls under one name (checkboxes, segments). */
   group?: boolean
@@ -50,9 +59,9 @@ export function Field({
   const controlId = `${id}control`
   const labelId = `${id}label`
   const describedBy = `${id}line`
-  const message = error ?? warning ?? help
+  const message = error ?? step ?? warning ?? help
   const hasLine = reserveError || message !== undefined
-  const tone = error !== undefined ? 'text-bad' : warning !== undefined ? 'text-warn' : 'text-ink-3'
+  const tone = toneOf({ error, step, warning })
   const name = (
     <>
       {label}

@@ -1,7 +1,7 @@
 import { type ConfigIssue, defineBrick, Fault, type InputTypes } from '../../kit'
 import { checkSs58Literals } from '../../kit/chains/ss58-setting'
 import { checkUnits, isTextLike } from '../check'
-import { type ConditionConfig, takesRight } from '../config'
+import { type ConditionConfig, conditionConfig, takesRight } from '../config'
 import { condition } from '../definition'
 import { checkOperands, compareValues } from './compare'
 import { warnOfOtherBranch } from './differences'
@@ -14,6 +14,8 @@ export const conditionAt = (version: 1 | 2) =>
   defineBrick({
     ...condition,
     version,
+    config: conditionConfig,
+    editor: { ...condition.editor, initialSettings: {} },
     inputs: {
       left: { title: 'Value', accepts: ['any'] },
       right: { title: 'Compared with', accepts: ['any'], optional: true },

@@ -47,6 +47,10 @@ export interface EditorHints<Config> {
   document?: DocumentHints
   /** Says what the brick found in a dry run, as a clause such as “12.4 is not above 50”. By default, its explanation is shown. */
   describeDecision?(decision: Decision<Config>): string
+  /** The settings that the editor adds the brick with, if a default would make it look finished. */
+  initialSettings?: Readonly<Record<string, z.core.util.JSONType>>
+  /** The ports besides `run` that the brick has while the setting that names its other ports is missing. */
+  fixedPorts?: { inputs?: readonly string[]; outputs?: readonly string[] }
   /** Says which outputs to wire to the next brick, if they are not the first ones. */
   autoWireHints?: AutoWireHints
 }

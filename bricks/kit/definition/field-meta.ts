@@ -41,8 +41,8 @@ declare module 'zod' {
     /** Puts the field under “More settings”. */
     advanced?: boolean
     /**
-     * Marks the default as an example that the author must replace or confirm. The editor writes a `value`, such as a pair, into a new
-     * brick, and leaves an `endpoint`, such as a URL or a contract, empty. See `requireExamples`.
+     * Marks the default as an example that the author must replace or confirm. It is a `value`, such as a pair, or an
+     * `endpoint`, such as a URL or a contract. The editor shows it as a placeholder. See `requireExamples`.
      */
     exampleDefault?: 'endpoint' | 'value'
     /** The language of a field with the `code` widget. */

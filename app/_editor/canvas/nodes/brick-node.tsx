@@ -1,16 +1,16 @@
 'use client'
 import { type NodeProps, useStore } from '@xyflow/react'
-import { Ban, CircleAlert, CirclePause, TriangleAlert } from 'lucide-react'
+import { Ban, CirclePause } from 'lucide-react'
 import { memo } from 'react'
 import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { withInnerIds } from '@/app/_graph/instances'
 import { BrickTile } from '@/app/_graph/marks/brick-icon'
 import { cx } from '@/app/_ui/cx'
-import type { Diagnostic } from '@/engine/core'
+import { ProblemMark } from '../../show/problem-mark'
 import { useEditor } from '../../state/context'
+import { mostUrgent, shownProblems } from '../../state/shown-problems'
 import type { Find } from '../../state/store'
 import { editorTexts } from '../../texts'
-import { cardTexts } from '../../texts/cards'
 import { dryRunPanelTexts } from '../../texts/dry-run-panels'
 import { type BrickNode, OVERVIEW_ZOOM } from '../flow-elements'
 import { BrickBody } from './brick-body'
@@ -22,7 +22,7 @@ import { PortLabels } from './port-labels'
 /** A brick on the canvas. */
 export const BrickNodeView = memo(function BrickNodeView({ id, data: { brickLayout, node }, selected }: NodeProps<BrickNode>) {
   const isZoomedOut = useStore((state) => state.transform[2] < OVERVIEW_ZOOM)
-  const worst = useEditor((state) => state.compiled.worst.get(id))
+  const problemKind = useEditor((state) => mostUrgent(shownProblems(state).filter(({ node }) => node === id))?.kind)
   const wiring = useEditor((state) => state.wiring)
   const searchMatch = useEditor(({ find }) => find && searchMatchOf(find, id))
   return (
@@ -31,7 +31,7 @@ export const BrickNodeView = memo(function BrickNodeView({ id, data: { brickLayo
       data-disabled={node.disabled}
       data-found={searchMatch}
       data-unknown={brickLayout.kind === 'unknown' || undefined}
-      className={cx('brick', isZoomedOut && 'brick-far', worst === 'error' && !selected && 'brick-wrong')}
+      className={cx('brick', isZoomedOut && 'brick-far', problemKind === 'wrong' && !selected && 'brick-wrong')}
       style={{ width: brickLayout.width, height: brickLayout.height }}
     >
       <header className="flex h-12 items-center gap-2.5 px-2.5">
@@ -48,7 +48,7 @@ export const BrickNodeView = memo(function BrickNodeView({ id, data: { brickLayo
           )}
         </span>
         {brickLayout.isCustom && <CustomMark />}
-        {worst && <Problem severity={worst} />}
+        {problemKind && <ProblemMark kind={problemKind} size={15} />}
       </header>
       {!isZoomedOut && (
         <>
@@ -91,14 +91,6 @@ function DisabledMark() {
       <Ban size={11} aria-hidden="true" />
       {editorTexts.disabled}
     </span>
-  )
-}
-
-function Problem({ severity }: { severity: Diagnostic['severity'] }) {
-  return severity === 'error' ? (
-    <CircleAlert size={15} role="img" aria-label={editorTexts.hasProblem} className="shrink-0 text-bad" />
-  ) : (
-    <TriangleAlert size={15} role="img" aria-label={cardTexts.hasWarning} className="shrink-0 text-warn" />
   )
 }
 

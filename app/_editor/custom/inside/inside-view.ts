@@ -9,9 +9,8 @@ import {
   withReusables,
 } from '@/engine/core'
 import { staleReason } from '../../dry-run/stale-reason'
-import type { Compiled } from '../../state/compiled'
+import { type Compiled, withProblems } from '../../state/compiled'
 import type { DryRun } from '../../state/dry-run'
-import { withDiagnostics } from './with-diagnostics'
 
 /**
  * Returns the inside of an instance as a graph, with the instance’s values written in. The bricks have their ids in the bundle, so the
@@ -41,14 +40,18 @@ function innerInput(expansion: Expansion, ref: PortRef): PortRef {
 export function instanceCompileResult(graph: Graph, id: string, compiled: Compiled): Compiled {
   const { result } = compiled
   const expansion = expandGraph(graph)
-  const diagnostics = result.diagnostics.flatMap(({ severity, code, message, inside }): Diagnostic[] => {
+  function moveInside({ severity, code, message, inside }: Diagnostic): Diagnostic[] {
     if (!inside) return []
     const path = [...instancesAround(expansion, inside.node).map(({ node }) => node.id), inside.node]
     const child = path.includes(id) ? path[path.indexOf(id) + 1] : undefined
     if (child === undefined) return []
     return [{ severity, code, message, ...(child === inside.node ? inside : { node: child, inside }) }]
-  })
-  return withDiagnostics({ ...compiled, views: result.nodes }, diagnostics)
+  }
+  const problems = compiled.problems.flatMap((problem) => moveInside(problem).map((moved) => ({ ...moved, kind: problem.kind })))
+  return withProblems(
+    { ...compiled, result: { ...result, diagnostics: result.diagnostics.flatMap(moveInside) }, views: result.nodes },
+    problems,
+  )
 }
 
 /** Narrows a workflow’s dry run to an instance, whose {@link instanceGraph} is `inside`. */

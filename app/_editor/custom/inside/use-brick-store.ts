@@ -2,11 +2,10 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { type BrickDefinition, type CustomPorts, graphOfDefinition } from '@/engine/core'
 import { loadBricksOnDemand } from '../../catalogue/load-bricks'
-import type { Compiled } from '../../state/compiled'
+import { type Compiled, withDiagnostics } from '../../state/compiled'
 import { useEditor } from '../../state/context'
 import { createEditorStore, type EditorStore } from '../../state/store'
 import { ownDiagnostics } from './edit-ports'
-import { withDiagnostics } from './with-diagnostics'
 
 /** The compiler’s own result behind each filtered one, so that hiding a port brings its diagnostic back. */
 const unfiltered = new WeakMap<Compiled, Compiled>()
@@ -24,7 +23,8 @@ export function useBrickStore(definition: BrickDefinition, available: readonly B
   useLayoutEffect(() => {
     function filter(shown: Compiled) {
       const fullResult = unfiltered.get(shown) ?? shown
-      const compiled = withDiagnostics(fullResult, ownDiagnostics(fullResult.result.diagnostics, ports))
+      const { history, catalogue } = store.getState()
+      const compiled = withDiagnostics(fullResult, ownDiagnostics(fullResult.result.diagnostics, ports), history.present, catalogue)
       unfiltered.set(compiled, fullResult)
       store.setState({ compiled })
     }

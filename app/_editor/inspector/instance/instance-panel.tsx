@@ -1,11 +1,12 @@
 'use client'
 import { Button } from '@/app/_ui/controls/button'
 import type { Brick } from '@/bricks/kit'
-import { type BrickDefinition, type Diagnostic, type GraphNode, INPUT_VALUES, ROWS, repeatOf } from '@/engine/core'
+import { type BrickDefinition, type GraphNode, INPUT_VALUES, ROWS, repeatOf } from '@/engine/core'
 import { openCustomBrick, unpack } from '../../commands/custom'
 import { useRun } from '../../commands/use-run'
 import { UpdateOffer } from '../../custom/update/update-offer'
 import { useEditor } from '../../state/context'
+import type { Problem } from '../../state/problems'
 import { Problems } from '../problems'
 import { openInputs, TypedInputs } from '../typed-inputs'
 import { InnerTargets } from './inner-targets'
@@ -17,7 +18,7 @@ interface InstancePanelProps {
   node: GraphNode
   brick: Brick
   definition: BrickDefinition
-  diagnostics: readonly Diagnostic[]
+  diagnostics: readonly Problem[]
 }
 
 /** The inspector’s body for an instance of a custom brick: its help, settings, typed inputs, targets and problems. */
@@ -31,7 +32,9 @@ export function InstancePanel({ node, brick, definition, diagnostics }: Instance
     ...definition.parameters.flatMap(({ name }) => (name === repeat?.key ? [] : [name])),
     ...openInputs(node, brick.kind, view, { wires }).map(({ port }) => `${INPUT_VALUES}.${port}`),
   ])
-  const hasField = ({ path = '' }: Diagnostic) => paths.has(path) || (repeat !== undefined && path.split('.')[0] === ROWS)
+  const isAtField = ({ path = '' }: Problem) => paths.has(path) || (repeat !== undefined && path.split('.')[0] === ROWS)
+  // The fields of parameters mark only what is wrong, so a step is listed below them.
+  const hasField = (problem: Problem) => problem.kind !== 'unfinished' && isAtField(problem)
   return (
     <div className="min-w-0 px-4 pb-4">
       {repeat && <RowResults node={node.id} />}
@@ -50,7 +53,7 @@ export function InstancePanel({ node, brick, definition, diagnostics }: Instance
         <UpdateOffer node={node} />
       </div>
       <fieldset role="none" disabled={readOnly} className="min-w-0">
-        <InstanceForm node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
+        <InstanceForm node={node} brick={brick} definition={definition} diagnostics={diagnostics.filter(hasField)} />
         <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />
         <InnerTargets node={node} />
       </fieldset>

@@ -15,6 +15,10 @@ export const instanceTexts = {
   target: {
     chain: 'Target chain',
     contract: 'Target contract',
+    called: 'Contract',
+    enterContract: 'The address of the contract to call. You can also enter it when you deploy.',
+    onChain: (chain: string) => `On ${chain}. You can choose another chain when you deploy.`,
+    notAnAddress: 'This is not a valid address. Copy it again: 0x and 40 hexadecimal digits.',
     noContract: 'Not set',
     standard: 'The default chain',
     fixed: 'The chain in its settings',

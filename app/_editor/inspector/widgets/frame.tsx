@@ -8,7 +8,7 @@ import { nameOf, type WidgetProps } from './widget'
 
 /** The frame around every widget: its label, help and errors, and a reset button once the value differs from the default. */
 export function WidgetFrame({
-  props: { field, value, error, warning, below, action, onChange },
+  props: { field, value, error, warning, step, below, action, onChange },
   hint,
   help,
   group = false,
@@ -23,7 +23,8 @@ export function WidgetFrame({
 }) {
   const title = nameOf(field)
   const defaultValue = field.schema.default
-  const changed = value !== undefined && defaultValue !== undefined && JSON.stringify(value) !== JSON.stringify(defaultValue)
+  const changed =
+    value !== undefined && value !== null && defaultValue !== undefined && JSON.stringify(value) !== JSON.stringify(defaultValue)
   return (
     <>
       <Field
@@ -31,6 +32,7 @@ export function WidgetFrame({
         help={help ?? field.schema.description}
         error={error}
         warning={warning}
+        step={step}
         group={group}
         hint={
           hint === undefined && !changed && !action ? undefined : (

@@ -13,6 +13,8 @@ export interface WidgetProps {
   error: string | undefined
   /** A problem that the user does not have to fix. */
   warning?: string | undefined
+  /** What is still to do in the field. */
+  step?: string | undefined
   /** Content below the field, such as fix buttons. */
   below?: ReactNode
   /** A button beside the label, such as “Make parameter”. */
@@ -29,8 +31,9 @@ export interface WidgetProps {
 /** Returns a field’s label. */
 export const nameOf = ({ schema, name }: FormField): string => schema.title ?? name
 
-/** The value to show: what is set, else the default. */
-export const shownValue = ({ value, field }: Pick<WidgetProps, 'value' | 'field'>): unknown => value ?? field.schema.default
+/** The value to show: what is set, else the default. A setting that is `null` has not been entered yet, and is shown empty. */
+export const shownValue = ({ value, field }: Pick<WidgetProps, 'value' | 'field'>): unknown =>
+  value === undefined ? field.schema.default : value
 
 /** A value as the text of a field. */
 export function textOf(value: unknown): string {

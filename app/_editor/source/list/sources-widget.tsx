@@ -66,6 +66,7 @@ export function SourcesWidget(props: ListProps) {
           {texts.add}
         </Button>
       )}
+      {props.step !== undefined && <p className="text-2xs text-accent">{props.step}</p>}
       <Problems diagnostics={diagnostics.filter(({ path }) => path === field.name)} />
     </div>
   )
