@@ -70,10 +70,10 @@ export const condition = defineBrick({
     },
   },
   execute(context) {
-    const { config, inputs } = context
+    const { config, inputs, inputTypes, inputName } = context
     if (config.right === null && inputs.right === undefined && takesRight(config.operator))
       throw new Fault('bad_condition', 'There is no value to compare with.', { remedy: ENTER_VALUE })
-    const { holds, reason } = decide({ ...context, config: { ...config, right: config.right ?? '' } })
+    const { holds, reason } = decide({ config: { ...config, right: config.right ?? '' }, inputs, inputTypes, inputName })
     context.explain(reason)
     return holds ? { true: true } : { false: true }
   },

@@ -40,6 +40,10 @@ describe('the branch', () => {
   })
 })
 
+it('takes no branch while the value to compare with is not entered', async () => {
+  await expect(runBrick(condition, { config: { right: null }, inputs: { left: '5' } })).rejects.toMatchObject({ code: 'bad_condition' })
+})
+
 describe('the reason', () => {
   it.each<[Value, string, string | undefined, string]>([
     ['3482.1', 'gt', '3000', '3482.1 > 3000'],

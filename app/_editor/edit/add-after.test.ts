@@ -127,14 +127,14 @@ describe('the next brick', () => {
 })
 
 it.each([
-  ['hysteresis', ['median.value → value', 'hysteresis.turnedOn → run']],
-  ['deviation', ['deviation.value → value', 'deviation.pass → run']],
-])('%s put before a write decides whether it writes', (id, wires) => {
+  ['hysteresis', ['median.value → value', 'hysteresis.turnedOn → run'], { upper: '3000', lower: '2900' }],
+  ['deviation', ['deviation.value → value', 'deviation.pass → run'], {}],
+])('%s put before a write decides whether it writes', (id, wires, settings) => {
   const graph = road('cron', 'price-oracle', 'median', 'feed-write')
   const wire = graph.wires.find(({ to }) => to.node === 'feed-write')
   if (!wire) throw new Error('The write has a wire.')
   const found = bricksBetween(bricks, wire, drawn(graph).views).find(({ brick }) => brick.id === id)
-  const spliced = found && spliceNode(graph, found.brick, wire.to, found.through).graph
+  const spliced = found && spliceNode(graph, found.brick, wire.to, found.through, settings).graph
   expect(spliced && wiresTo(spliced, 'feed-write').sort()).toEqual(wires.sort())
   expect(spliced && compile(spliced, catalogue, { deploying: true }).diagnostics).toEqual([])
 })

@@ -37,7 +37,7 @@ describe('the guide builds', () => {
     guide.answer('At an interval', 'A contract’s value')
     guide.set('evm-read', { contract: CONTRACT, function: 'isDue() returns (bool)' })
     guide.addFromPalette('condition', 'evm-read')
-    expect(guide.config('condition')).toEqual({ operator: 'is_true' })
+    expect(guide.config('condition')).toEqual({ operator: 'is_true', right: null })
     guide.answer('Identical values', 'My own contract')
     expect(guide.wires()).toEqual(expect.arrayContaining(['identical.value → condition.left', 'condition.true → contract-write.run']))
     expect(guide.errors()).toEqual([])

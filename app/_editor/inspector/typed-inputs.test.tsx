@@ -22,7 +22,7 @@ it('names a parameter’s Solidity type, and shows a refusal with its fix at the
   const diagnostic = { severity: 'warning', code: 'overflow', node: 'write', port: 'count', message: 'It is too large.', fix } as const
   const html = renderToStaticMarkup(
     <EditorProvider store={createEditorStore(bricks, { ...emptyGraph(), nodes: [node] })}>
-      <TypedInputs node={node} brick={write} diagnostics={[diagnostic]} />
+      <TypedInputs node={node} brick={write} diagnostics={[{ ...diagnostic, kind: 'warning' }]} />
     </EditorProvider>,
   )
   for (const text of ['(address, uint8[])[2]', '[[to, [123, …]], …]', 'It is too large.', 'Use 255']) expect(html).toContain(text)
