@@ -13,13 +13,13 @@ import { planWire, type WirePlan } from './control-wire'
 import { describeBrick, describeSignal } from './describe-conditions'
 
 /** Draws a wire for the user, or moves an end of the `moved` one. Returns how it was drawn. */
-export function drawWire(store: EditorStore, { from, to, note }: DroppedWire, moved?: Wire): WirePlan['kind'] {
+export function drawWire(store: EditorStore, { from, to, note }: DroppedWire, moved?: Wire, merge?: string): WirePlan['kind'] {
   const wire = { from, to }
   const { history, compiled, announce } = store.getState()
   const before = history.present
   if (moved && sameWire(moved, wire)) return 'implied'
   const start = moved ? withoutWire(before, moved) : { graph: before }
-  const kind = addWithWire(store, start, wire, (edit) => ({ graph: adaptAddedBrick(edit.graph, compiled.views, to.node) }))
+  const kind = addWithWire(store, start, wire, (edit) => ({ graph: adaptAddedBrick(edit.graph, compiled.views, to.node) }), merge)
   if (kind !== 'connect') return kind
   announce(connectTexts.wired(from, to))
   if (note) toast.info(note.title, { id: 'control-wire', text: note.text })

@@ -2,8 +2,8 @@ import { toast } from '@/app/_ui/overlays/toast'
 import type { Graph, PortRef } from '@/engine/core'
 import { findFieldReader, findReader, proposeField, READERS } from '@/engine/workflow/source'
 import { withBricks } from '../catalogue/load-bricks'
+import { drawWire } from '../conditions/draw-wire'
 import { wireToBrick } from '../edit/layout/port-on-brick'
-import { connect } from '../edit/nodes'
 import type { EditorStore } from '../state/store'
 import { addValue, type FieldReading } from './add-value'
 import type { FieldDrop, ResponseField } from './response-field'
@@ -68,8 +68,8 @@ function finish(store: EditorStore, value: PortRef, drop: FieldDrop | undefined)
 }
 
 function wireValue(store: EditorStore, value: PortRef, brick: string): void {
-  const { history, compiled, catalogue, add } = store.getState()
+  const { history, compiled, catalogue } = store.getState()
   const wire = wireToBrick({ graph: history.present, views: compiled.views, catalogue }, { ...value, direction: 'from' }, brick)
   if ('reason' in wire) toast.warn(texts.notWired, { id: 'refused-wire', text: wire.reason })
-  else add({ graph: connect(history.present, wire.from, wire.to).graph }, UNDO_STEP)
+  else drawWire(store, wire, undefined, UNDO_STEP)
 }
