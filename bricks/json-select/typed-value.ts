@@ -1,10 +1,9 @@
 import * as z from 'zod'
 import { type Brick, type ExecuteContext, Fault, type PortValues, parseType, type Value } from '../kit'
 import type { Confirmed } from '../kit/confirmed/schema'
+import { TEXT_TYPES, type TextType } from '../kit/confirmed/text-types'
 import { readTimestamp } from '../kit/time/timestamp'
 import { readJsonAs } from '../kit/typed-text'
-
-const TYPES = { address: 'address(evm)', bytes32: 'bytes(32)', time: 'time' } as const
 
 const textAs = z
   .enum(['address', 'bytes32', 'time'])
@@ -18,16 +17,13 @@ const textAs = z
     advanced: true,
   })
 
-/** A type that a confirmed text can be read as. */
-export type TextType = keyof typeof TYPES
-
 type Config = { confirmed?: Confirmed; textAs?: TextType }
 
 const readsOneText = ({ confirmed }: Config): boolean => confirmed?.value.as === 'text' && confirmed.rows?.take !== 'all'
 
 /** Reads a confirmed text as a type. @throws {Fault} `path_type`, `bad_value`, `address_checksum`. */
-export function readTextAs(type: TextType, text: string, path: string): Value {
-  if (type !== 'time') return readJsonAs(parseType(TYPES[type]), text, { name: path })
+function readTextAs(type: TextType, text: string, path: string): Value {
+  if (type !== 'time') return readJsonAs(parseType(TEXT_TYPES[type]), text, { name: path })
   const timestamp = readTimestamp(text)
   if (timestamp?.kind === 'instant') return timestamp.timeMs
   throw new Fault('path_type', `“${path}” holds “${text.slice(0, 40)}”, not a time with its zone.`, {
@@ -41,12 +37,12 @@ export function withTextTypes(brick: Brick): Brick {
   return {
     ...brick,
     config: schema.extend({ textAs }),
-    settingConditions: { ...brick.settingConditions, textAs: { textAs: Object.keys(TYPES) } },
+    settingConditions: { ...brick.settingConditions, textAs: { textAs: Object.keys(TEXT_TYPES) } },
     outputs(context) {
       const outputs = typeof brick.outputs === 'function' ? brick.outputs(context) : brick.outputs
       const config: Config = context.config
       if (!config.textAs || !readsOneText(config)) return outputs
-      return { ...outputs, value: TYPES[config.textAs] + (outputs.value?.endsWith('?') ? '?' : '') }
+      return { ...outputs, value: TEXT_TYPES[config.textAs] + (outputs.value?.endsWith('?') ? '?' : '') }
     },
     check(context) {
       const config: Config = context.config

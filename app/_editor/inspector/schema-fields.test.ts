@@ -6,7 +6,8 @@ describe('a form made from a brick’s schema', () => {
   it('has a titled field for every setting of every brick', () => {
     for (const brick of bricks) {
       const fields = formFields(brick)
-      expect(fields.map(({ name }) => name)).toEqual(Object.keys(brick.config.shape))
+      const first = ['http-fetch', 'graphql'].includes(brick.id) ? ['url'] : []
+      expect(fields.map(({ name }) => name)).toEqual([...new Set([...first, ...Object.keys(brick.config.shape)])])
       for (const { name, schema } of fields) expect(`${brick.id}.${name}: ${schema.title}`).not.toContain('undefined')
     }
   })

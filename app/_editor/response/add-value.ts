@@ -1,5 +1,5 @@
-import type { TextType } from '@/bricks/json-select/typed-value'
 import { truncate } from '@/bricks/kit'
+import type { TextType } from '@/bricks/kit/confirmed/text-types'
 import { type Catalogue, findBrick, type Graph, MAX_BRICK_NAME_LENGTH, NOT_IN_BRICK_NAME, newestBrick, type PortRef } from '@/engine/core'
 import { type AddBrick, type ConfirmedSource, drawReader, nameOfField, textTypeSetting, withRoomFor } from '@/engine/workflow/source'
 import type { Point } from '../../_graph/geometry'

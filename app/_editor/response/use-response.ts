@@ -14,7 +14,7 @@ import { fetchedResponsesOf, requestKeyOf } from './fetched-responses'
 import { responseTexts as texts } from './texts'
 
 /** What is known about the response to a brick’s current settings. `origin` says where and when it was received. */
-export type Response =
+type ResponseState =
   | { state: 'none' }
   | { state: 'fetching' }
   | { state: 'failed'; fault: FaultData }
@@ -23,7 +23,7 @@ export type Response =
 const clockOf = (atMs: number) => formatClock(atMs).slice(0, 5)
 
 /** Returns the newest response to a brick’s current settings: the one that the user has fetched, or that of the last dry run. */
-export function useResponse(node: GraphNode, ports: DocumentHints): Response {
+export function useResponse(node: GraphNode, ports: DocumentHints): ResponseState {
   const last = useStore(fetchedResponsesOf(useEditorStore()), (responses) => responses[node.id])
   const fetched = last?.key === requestKeyOf(node) ? last : undefined
   const run = useEditor(({ dry: { run }, history }) => {
@@ -31,7 +31,7 @@ export function useResponse(node: GraphNode, ports: DocumentHints): Response {
     return isCurrent && !run.mocked?.includes(node.id) ? run : undefined
   })
   const seenBy = useEditor((state) => state.dry.seenBy)
-  return useMemo((): Response => {
+  return useMemo((): ResponseState => {
     if (fetched && !fetched.reply) return { state: 'fetching' }
     const trace = run && run.atMs > (fetched?.atMs ?? 0) ? traceOf(run.result, node.id, seenBy) : undefined
     const ofRun = trace?.state === 'ok' ? documentTextOf(trace.outputs, ports) : undefined

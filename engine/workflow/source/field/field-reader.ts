@@ -1,7 +1,7 @@
-import type { TextType } from '../../../../bricks/json-select/typed-value'
 import { fieldName } from '../../../../bricks/kit/confirmed/describe'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import type { Location } from '../../../../bricks/kit/confirmed/source'
+import type { TextType } from '../../../../bricks/kit/confirmed/text-types'
 import type { Graph, GraphNode } from '../../graph/graph'
 import { proposeSource } from '../confirm-source'
 import { findReader } from '../find-reader'

@@ -1,7 +1,7 @@
-import type { TextType } from '../../../../bricks/json-select/typed-value'
 import type { Json } from '../../../../bricks/kit'
 import { splitNumber } from '../../../../bricks/kit/confirmed/read-value'
 import { type Location, textOf } from '../../../../bricks/kit/confirmed/source'
+import type { TextType } from '../../../../bricks/kit/confirmed/text-types'
 import { readTimestamp } from '../../../../bricks/kit/time/timestamp'
 import { nameOf } from '../fields'
 

@@ -1,6 +1,6 @@
-import type { TextType } from '../../../../bricks/json-select/typed-value'
 import { formatPath } from '../../../../bricks/kit/confirmed/path'
 import { contentOf, find, type Location } from '../../../../bricks/kit/confirmed/source'
+import type { TextType } from '../../../../bricks/kit/confirmed/text-types'
 import type { SourceChoices } from '../choices'
 import { proposeSource, type SourceProposal } from '../confirm-source'
 import type { ConfirmedSource } from '../draw-sources'
@@ -9,7 +9,7 @@ import { openResponse } from '../open-response'
 import { fieldTypeOf } from './field-type'
 
 /** How one field of a response becomes a value. */
-export interface FieldProposal {
+interface FieldProposal {
   /** The choices from which the step “Confirm a source” starts. */
   choices: SourceChoices
   textAs: TextType | undefined
