@@ -19,3 +19,8 @@ it('puts a Condition before the selected write', () => {
   const builder = withPrice().add('contract-write', SET_PRICE).add('condition', { right: '5' })
   expect(['condition.left', 'contract-write.run'].map(builder.sourceOf)).toEqual(['auto-agree.value', 'condition.true'])
 })
+
+it('lets a Condition start the selected write that is not wired yet', () => {
+  const builder = withPrice().add('contract-write').add('condition')
+  expect(['condition.left', 'contract-write.run'].map(builder.sourceOf)).toEqual(['auto-agree.value', 'condition.true'])
+})

@@ -1,9 +1,9 @@
-import { hasKind } from '@/app/_graph/custom-bricks'
+import { autoWirePortsOf, hasKind } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
 import { findBrick, type GraphNode } from '@/engine/core'
 import { connectAfter, type GraphContext, testedWireOf, type WireOrigin } from './add-after'
 import { placeBeside } from './layout/place-next'
-import { type Edit, moveNodes } from './nodes'
+import { connect, type Edit, moveNodes } from './nodes'
 import { spliceExistingNode, splicePortsOfNode } from './splice'
 
 /**
@@ -19,6 +19,8 @@ export function joinFlow(context: GraphContext, id: string, selected: string | u
   const isAtEnd = isOutput(brickAt(context, anchor))
   const spliced = isAtEnd && !isOutput(brick) ? spliceBefore(context, id, anchor) : undefined
   if (spliced) return spliced
+  const isWaiting = isAtEnd && !isOutput(brick) && !graph.wires.some(({ to }) => to.node === anchor)
+  if (isWaiting) return joinBeforeUnwired(context, id, brick, anchor)
   const origin = (isAtEnd && isOutput(brick) ? siblingOrigin(context, anchor) : undefined) ?? { node: anchor }
   const wired = connectAfter(context, origin, brick, id)
   if (wired === graph) return { graph }
@@ -33,8 +35,11 @@ function brickAt({ graph, catalogue }: GraphContext, id: string): Brick | undefi
 
 const isOutput = (brick: Brick | undefined): boolean => hasKind(brick, 'settle', 'effect')
 
-/** A source begins a flow of its own, and only the user decides that a write or a message happens in every run. */
-function looseEndFor(context: GraphContext, id: string, brick: Brick): string | undefined {
+/**
+ * Returns the only brick that leads nowhere yet, if `id` may follow it. A source begins a flow of its own, and only the user wires a write
+ * or a message to the trigger.
+ */
+export function looseEndFor(context: GraphContext, id: string, brick: Brick): string | undefined {
   if (brick.kind === 'observe' || brick.kind === 'trigger') return undefined
   const { nodes, wires } = context.graph
   const isLoose = (node: GraphNode) =>
@@ -48,6 +53,16 @@ function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end
   const wire = testedWireOf(graph, views, end)
   const through = wire && splicePortsOfNode(graph, id, wire, views, catalogue)
   return through && { ...spliceExistingNode(graph, id, wire, through), after: wire.from.node }
+}
+
+/** A write that is not wired yet has no wire to splice into. The new brick continues the flow instead, and its signal starts the write. */
+function joinBeforeUnwired(context: GraphContext, id: string, brick: Brick, end: string): Edit & { after?: string } {
+  const joined = joinFlow(context, id, undefined)
+  const { gate } = autoWirePortsOf(brick, typeof brick.outputs === 'function' ? {} : brick.outputs)
+  if (joined.after === undefined) return joined
+  const canStart = gate !== undefined && context.views[end]?.inputs.run !== undefined
+  const wired = canStart ? connect(joined.graph, { node: id, port: gate }, { node: end, port: 'run' }).graph : joined.graph
+  return { ...joined, graph: moveNodes(wired, new Map([[end, placeBeside(wired, context.catalogue, id, brick)]])).graph }
 }
 
 /** Returns where a brick without outputs gets its condition from, or else its value. */

@@ -16,7 +16,7 @@ export interface Plumber {
   /** Does the plumbing that is owed, unless definitions are still loading. */
   run: () => void
   runAfterPause: () => void
-  /** Tells of any other edit. The plumbing that is owed is dropped, unless that edit continues the undo step or only moves something. */
+  /** Tells of any other edit. One that changes wires in an undo step of its own, such as a restored version, drops what is owed. */
   noteEdit: (before: Graph, merge: string | undefined) => void
   cancel: () => void
 }
@@ -58,7 +58,7 @@ export function makePlumber(get: () => EditorState, loaded: () => typeof plumb |
     },
     noteEdit(before, merge) {
       const continuesStep = merge !== undefined && merge === owed?.merge
-      if (owed && !continuesStep && !compilesIdentically(before, get().history.present)) cancel()
+      if (!continuesStep && before.wires !== get().history.present.wires) cancel()
     },
     cancel,
   }

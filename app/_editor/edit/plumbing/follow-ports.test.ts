@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { SET_PRICE, withCondition } from './builder.fixture'
+import { SET_PRICE, withCondition, withPrice } from './builder.fixture'
 
 const WRITE = 'contract-write'
 const withWrite = (config = SET_PRICE) => withCondition().add(WRITE, config)
@@ -34,4 +34,12 @@ it.each([
 ])('wires the tested value to %s as %j', (signature, wires) => {
   for (const first of [SET_PRICE, { signature: 'payout()' }])
     expect(valuesOf(withWrite(first).set(WRITE, 'signature', signature))).toEqual(wires)
+})
+
+it('wires a call that was added unfinished once its function is chosen', () => {
+  for (const builder of [withCondition(), withPrice()]) {
+    expect(valuesOf(builder.add(WRITE))).toEqual([])
+    expect(valuesOf(builder.set(WRITE, 'signature', SET_PRICE.signature))).toEqual(['auto-agree.value > contract-write.price'])
+    expect(builder.errors()).toEqual([])
+  }
 })

@@ -1,8 +1,11 @@
-import { mayAutoWire } from '@/bricks/kit'
+import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
+import { type Brick, mayAutoWire } from '@/bricks/kit'
 import { explainPortMismatch, type Graph, type GraphNode, inputValues, type NodeView, type PortRef, typeOf } from '@/engine/core'
+import { withoutExamplePorts } from '../../catalogue/fixed-ports'
 import { plumbingTexts as texts } from '../../texts/plumbing'
-import { testedWireOf } from '../add-after'
+import { type GraphContext, testedWireOf } from '../add-after'
 import { setInputValue } from '../config'
+import { looseEndFor } from '../join-flow'
 import { connect, removeWires } from '../nodes'
 import { brickOf, labelOf, nodeAt, type Plumbed, type PlumbingContext } from './step'
 
@@ -11,15 +14,15 @@ const TIME_NAME = /[tT]ime|[dD]eadline|[eE]xpir|(?:At|_at)$/
 
 /**
  * Makes the wires follow a change of settings. An input that is gone loses its wire and its typed value. A renamed input keeps its wire,
- * and a call’s only number gets the value that its condition tests. A wire from an output that is gone stays as an error, because it may be
- * all that holds a write back.
+ * and a call’s only number gets the value that its condition tests, or that the workflow ends in. A wire from an output that is gone stays
+ * as an error, because it may be all that holds a write back.
  */
 export function followPorts(edited: Graph, context: PlumbingContext): Plumbed {
   return edited.nodes.reduce<Plumbed>(
     (done, node) => {
       const old = nodeAt(context.before, node.id)
       if (old?.brick !== node.brick || old.config === node.config || !hasSettledInputs(edited, node, old, context)) return done
-      const { graph, notices } = rewire(done.graph, node, context)
+      const { graph, notices } = rewire(done.graph, node, old, context)
       return { graph, notices: [...done.notices, ...notices] }
     },
     { graph: edited, notices: [] },
@@ -36,11 +39,13 @@ function hasSettledInputs(graph: Graph, node: GraphNode, old: GraphNode, { compi
   return !hasInvalidChange && Object.keys(nodes[node.id]?.inputs ?? {}).length > 0
 }
 
-function rewire(graph: Graph, node: GraphNode, context: PlumbingContext): Plumbed {
+function rewire(graph: Graph, node: GraphNode, old: GraphNode, context: PlumbingContext): Plumbed {
   const { before, catalogue, compile } = context
   const views = compile(graph).nodes
   const inputs = views[node.id]?.inputs ?? {}
-  const oldPorts = Object.keys(compile(before).nodes[node.id]?.inputs ?? {})
+  const brick = brickOf(node, catalogue)
+  if (!brick) return { graph, notices: [] }
+  const oldPorts = Object.keys(withoutExamplePorts(brick, old.config, 'inputs', compile(before).nodes[node.id]?.inputs ?? {}))
   const isLost = (port: string) => !Object.hasOwn(inputs, port)
   const lostWires = graph.wires.filter(({ to }) => to.node === node.id && isLost(to.port))
   const lostEnds = lostWires.map(({ to }) => to)
@@ -56,10 +61,15 @@ function rewire(graph: Graph, node: GraphNode, context: PlumbingContext): Plumbe
   const gained = Object.keys(inputs).filter((port) => port !== 'run' && !oldPorts.includes(port) && isFree(port))
   const isRename = gained.length === 1 && lostWires.length === 1 && oldPorts.filter(isLost).length <= 1
   const [onlyNumber, ...otherNumbers] = Object.keys(inputs).filter((port) => inputs[port]?.accepts.includes('decimal'))
-  const takesTestedValue = brickOf(node, catalogue)?.kind === 'settle' && otherNumbers.length === 0
+  const takesTestedValue = brick.kind === 'settle' && otherNumbers.length === 0
   const offers = [
     { port: gained[0], from: isRename ? lostWires[0]?.from : undefined },
-    { port: onlyNumber, from: takesTestedValue ? testedValueBefore(graph, views, node.id) : undefined },
+    {
+      port: onlyNumber,
+      from: takesTestedValue
+        ? (testedValueBefore(graph, views, node.id) ?? looseValueFor({ graph, views, catalogue }, node.id, brick))
+        : undefined,
+    },
   ]
   const [offer] = offers.flatMap(({ port, from }) =>
     port !== undefined && from && gained.includes(port) && fits(views, from, { node: node.id, port }) ? [{ from, port }] : [],
@@ -91,4 +101,15 @@ function testedValueBefore(graph: Graph, views: Readonly<Record<string, NodeView
       starters.add(from.node)
     }
   return undefined
+}
+
+/** A call has no input until its function is chosen, so one that was added after a value is still unwired, and that value leads nowhere. */
+function looseValueFor(context: GraphContext, id: string, brick: Brick): PortRef | undefined {
+  const { graph, views, catalogue } = context
+  const node = graph.wires.some(({ to }) => to.node === id) ? undefined : looseEndFor(context, id, brick)
+  const source = node === undefined ? undefined : brickOf(nodeAt(graph, node), catalogue)
+  if (node === undefined || !source) return undefined
+  const { values, gate } = autoWirePortsOf(source, views[node]?.outputs ?? {})
+  // The value of a brick such as Deviation, without its signal, would be written in every run.
+  return gate === undefined && values[0] !== undefined ? { node, port: values[0] } : undefined
 }

@@ -18,10 +18,11 @@ export function TargetPicker({ node, onPick, ...pick }: PickProps & { node: stri
   function pickWithTarget(signature: string, sample?: SampleContract) {
     store.getState().endUndoStep()
     onPick(signature)
-    const { history, commit, endUndoStep } = store.getState()
+    const { history, commit, finishSettings, endUndoStep } = store.getState()
     // The key of the signature’s edit makes both changes one undo step.
     const isSignatureChanged = history.present !== graph
     commit({ graph: withSampleTarget(history.present, node, samples, sample) }, isSignatureChanged ? history.mergeKey : undefined)
+    finishSettings()
     endUndoStep()
   }
   return <AbiPicker samples={samplesForTarget(graph, node, samples)} onPick={pickWithTarget} {...pick} />
