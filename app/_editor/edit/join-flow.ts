@@ -2,7 +2,7 @@ import { autoWirePortsOf, hasKind } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
 import { findBrick, type GraphNode } from '@/engine/core'
 import { connectAfter, type GraphContext, testedWireOf, type WireOrigin } from './add-after'
-import { placeBeside } from './layout/place-next'
+import { placeWired } from './layout/place-next'
 import { connect, type Edit, moveNodes } from './nodes'
 import { spliceExistingNode, splicePortsOfNode } from './splice'
 
@@ -12,7 +12,7 @@ import { spliceExistingNode, splicePortsOfNode } from './splice'
  * write or message goes beside one that has no outputs. `after` is the brick that it now follows.
  */
 export function joinFlow(context: GraphContext, id: string, selected: string | undefined): Edit & { after?: string } {
-  const { graph, catalogue } = context
+  const { graph } = context
   const brick = brickAt(context, id)
   const anchor = brick && (selected ?? looseEndFor(context, id, brick))
   if (!brick || anchor === undefined) return { graph }
@@ -24,7 +24,7 @@ export function joinFlow(context: GraphContext, id: string, selected: string | u
   const origin = (isAtEnd && isOutput(brick) ? siblingOrigin(context, anchor) : undefined) ?? { node: anchor }
   const wired = connectAfter(context, origin, brick, id)
   if (wired === graph) return { graph }
-  const place = placeBeside(graph, catalogue, origin.node, brick)
+  const place = placeWired({ ...context, graph: wired }, origin.node, id, brick)
   return { graph: moveNodes(wired, new Map([[id, place]])).graph, after: origin.node }
 }
 
@@ -62,7 +62,7 @@ function joinBeforeUnwired(context: GraphContext, id: string, brick: Brick, end:
   if (joined.after === undefined) return joined
   const canStart = gate !== undefined && context.views[end]?.inputs.run !== undefined
   const wired = canStart ? connect(joined.graph, { node: id, port: gate }, { node: end, port: 'run' }).graph : joined.graph
-  return { ...joined, graph: moveNodes(wired, new Map([[end, placeBeside(wired, context.catalogue, id, brick)]])).graph }
+  return { ...joined, graph: moveNodes(wired, new Map([[end, placeWired({ ...context, graph: wired }, id, end, brick)]])).graph }
 }
 
 /** Returns where a brick without outputs gets its condition from, or else its value. */

@@ -74,3 +74,16 @@ export function makeRoomAfter(context: GraphContext, id: string, next: Brick): {
   const missingWidth = place.x + width + GAP_X - nearest
   return { graph: missingWidth > 0 ? pushRight(graph, right, missingWidth) : graph, place }
 }
+
+/**
+ * The position for a brick that has been wired after another. If the other’s signal starts it, it also goes one row down, because a signal
+ * leaves at the bottom and enters at the top. Its value can then pass below the other brick.
+ */
+export function placeWired(context: GraphContext, origin: string, id: string, brick: Brick): Point {
+  const { graph, catalogue } = context
+  const beside = placeBeside(graph, catalogue, origin, brick)
+  const node = graph.nodes.find((one) => one.id === origin)
+  const isStarted = graph.wires.some(({ from, to }) => from.node === origin && to.node === id && to.port === 'run')
+  const isInSameRow = beside.y === node?.position.y
+  return snap(node && isStarted && isInSameRow ? { ...beside, y: beside.y + sizeOf(context, node).height + GAP_Y } : beside)
+}
