@@ -132,6 +132,7 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'view.find': { from: 'drawn', works: (after) => after.finding },
   'dry-run.next-worker': { from: 'ran', works: (after, before) => after.seenBy !== before.seenBy },
   'dry-run.previous-worker': { from: 'ran', works: (after, before) => after.seenBy !== before.seenBy },
+  'edit.rename-brick': { from: 'brick', works: (after) => after.focus.includes('Name of the brick') },
   'view.inspect': { from: 'brick', works: (after, before) => after.focus !== before.focus },
   'view.canvas': { from: 'inspecting', works: (after) => /^Deviation|canvas/i.test(after.focus) },
   'view.downstream': { from: 'brick', works: selects },
