@@ -52,7 +52,7 @@ export interface BrickLayout {
 }
 
 /** Sizes of the parts of a brick, px: header, body and port rows, the paddings around them, the footer after a run. */
-export const SIZE = { header: 48, row: 21, port: 24, pad: 4, footer: 27, signals: 18, narrow: 178, wide: 226 } as const
+export const SIZE = { header: 48, row: 21, port: 24, pad: 4, footer: 27, signals: 22, narrow: 178, wide: 226 } as const
 
 /** The height of an agree brick’s committee, in rows. */
 const COMMITTEE_ROWS = 2

@@ -58,6 +58,15 @@ test('a feed is drawn, set up and run from an empty canvas with the keyboard alo
     await page.keyboard.press('Escape')
   })
 
+  await test.step('name the brick', async () => {
+    await page.keyboard.press('F2')
+    await expect(page.getByRole('textbox', { name: 'Name of the brick' })).toBeFocused()
+    await page.keyboard.type('Bitcoin')
+    await page.keyboard.press('Enter')
+    await expect(brick(page, 'Bitcoin')).toBeFocused()
+    await expect(brick(page, 'Bitcoin')).toContainText('Price oracle')
+  })
+
   await test.step('run it', async () => {
     await page.keyboard.press('Control+Enter')
     await expect(page.getByText('Agreed on').first()).toBeVisible()

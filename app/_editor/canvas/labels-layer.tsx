@@ -1,6 +1,7 @@
 'use client'
 import { EdgeLabelRenderer, useStore } from '@xyflow/react'
 import { useMemo } from 'react'
+import { portLabel } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { agreedValue, outlierNote, traceOf, wasJudged } from '../dry-run/view'
 import { type Label, linesOf, placeLabels } from '../edit/layout/label-positions'
@@ -89,7 +90,7 @@ function labelOf(
   if (value === undefined || (type === 'signal' && port === 'run')) return []
   const text =
     type === 'signal'
-      ? wire.from.port
+      ? portLabel(wire.from.port)
       : trace?.items
         ? cardTexts.items(trace.items.length)
         : formatPortValue(value, type, { short: true, prefix, name: port })

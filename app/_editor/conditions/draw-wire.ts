@@ -6,6 +6,7 @@ import { adaptAddedBrick } from '../edit/adapt-added-brick'
 import type { DroppedWire } from '../edit/layout/port-on-brick'
 import type { Edit } from '../edit/nodes'
 import { sameWire, withoutWire } from '../edit/wires'
+import { describeWireEnd } from '../show/port-names'
 import type { EditorStore } from '../state/editor-state'
 import { conditionTexts as texts } from '../texts/conditions'
 import { connectTexts } from '../texts/connect'
@@ -21,7 +22,7 @@ export function drawWire(store: EditorStore, { from, to, note }: DroppedWire, mo
   const start = moved ? withoutWire(before, moved) : { graph: before }
   const kind = addWithWire(store, start, wire, (edit) => ({ graph: adaptAddedBrick(edit.graph, compiled.views, to.node) }), merge)
   if (kind !== 'connect') return kind
-  announce(connectTexts.wired(from, to))
+  announce(connectTexts.wired(describeWireEnd(store.getState(), from, 'output'), describeWireEnd(store.getState(), to, 'input')))
   if (note) toast.info(note.title, { id: 'control-wire', text: note.text })
   if (!moved) offerMedian(store, before, from, to)
   return kind

@@ -1,5 +1,3 @@
-import type { PortRef } from '@/engine/core'
-
 /** Connecting bricks by keyboard, and why a wire is rejected. */
 export const connectTexts = {
   connect: {
@@ -14,7 +12,7 @@ export const connectTexts = {
     inputPort: (port: string) => `Input ${port}`,
     connectedTo: (brick: string, port: string) => `Connected to ${brick}, ${port}.`,
   },
-  wired: (from: PortRef, to: PortRef) => `Connected ${from.node} ${from.port} to ${to.node} ${to.port}.`,
+  wired: (from: string, to: string) => `Connected ${from}, to ${to}.`,
   displaced: {
     title: (brick: string) => `Replaced the wire from ${brick}`,
     text: 'An input accepts only one wire.',

@@ -345,7 +345,7 @@ describe('a deployment', () => {
       const { workflows } = (await ask<{ workflows: WorkflowSummary[] }>(listWorkflows, { query: '?search=renamed' })).body
       return [workflows[0]?.deployments[0]?.ahead, (await ask<Deployment>(getDeployment, { params: { id } })).body.workflow?.ahead]
     }
-    const moved = { ...graph, name: 'Renamed', nodes: graph.nodes.map((node) => ({ ...node, position: { x: 9, y: 9 } })) }
+    const moved = { ...graph, name: 'Renamed', nodes: graph.nodes.map((node) => ({ ...node, name: 'Named', position: { x: 9, y: 9 } })) }
     await save(1, moved)
     expect(await isAhead()).toEqual([false, false])
     await save(2, { ...moved, nodes: moved.nodes.map((node) => (node.id === 'write' ? { ...node, config: { decimals: 2 } } : node)) })

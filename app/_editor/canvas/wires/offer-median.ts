@@ -1,7 +1,8 @@
 import { toast } from '@/app/_ui/overlays/toast'
-import { findBrick, type Graph, newestBrick, type PortRef } from '@/engine/core'
+import { type Graph, newestBrick, type PortRef } from '@/engine/core'
 import { withBricks } from '../../catalogue/load-bricks'
 import { combineWithMedian, commonUnit, findReplacedWire } from '../../edit/combine-with-median'
+import { stepName } from '../../show/step-names'
 import type { EditorStore } from '../../state/store'
 import { connectTexts } from '../../texts/connect'
 
@@ -17,8 +18,7 @@ export function offerMedian(store: EditorStore, before: Graph, from: PortRef, to
   if (!old) return
   const typeAt = ({ node, port }: PortRef) => views[node]?.outputs[port]
   const common = commonUnit(typeAt(old.from), typeAt(from))
-  const source = before.nodes.find(({ id }) => id === old.from.node)
-  const title = (source && findBrick(catalogue, source.brick, source.version)?.title) ?? old.from.node
+  const title = stepName(before, catalogue, old.from.node)
   const joinBoth = (unit: string) =>
     withBricks(store, ['formula'], () => {
       const state = store.getState()

@@ -1,6 +1,7 @@
 'use client'
 import { History, Pencil, Pin, PinOff, RotateCcw } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { labelOfPort } from '@/app/_graph/brick-layout'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Segmented } from '@/app/_ui/controls/segmented'
@@ -10,6 +11,7 @@ import type { Brick, Json, PortValues } from '@/bricks/kit'
 import { pathText } from '@/bricks/kit'
 import { type GraphNode, isCustom, workflowFactsOf } from '@/engine/core'
 import { formatClock } from '../../../_ui/format'
+import { useBrickLayouts } from '../../canvas/nodes/brick-layouts-context'
 import { outcomeOf } from '../../canvas/nodes/brick-outcome'
 import { togglePin } from '../../commands/data'
 import { dryRun, rerunFromHere } from '../../commands/dry-run'
@@ -57,6 +59,7 @@ export function BrickData({
   const runCommand = useRun()
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
+  const brickLayout = useBrickLayouts().get(node.id)
   const edited = useEditor((state) => state.dry.inputs[node.id])
   const graph = useEditor((state) => state.history.present)
   const readOnly = useEditor((state) => state.readOnly)
@@ -260,6 +263,7 @@ export function BrickData({
                 <div className="flex items-start gap-1">
                   <div className="min-w-0 flex-1">
                     <ValueBlock
+                      label={labelOfPort(brickLayout, port, side === 'in' ? 'input' : 'output')}
                       valueLocation={{ side, port, path: [] }}
                       value={shown[port]}
                       type={typeOf(port)}

@@ -18,12 +18,15 @@ const TABLE_ROWS = 100
 
 /** One port’s value in the chosen layout. */
 export function ValueBlock({
+  label,
   valueLocation,
   value,
   type,
   layout,
   picking,
 }: {
+  /** The port’s label. */
+  label: string
   valueLocation: ValueLocation
   value: unknown
   type: string
@@ -38,7 +41,7 @@ export function ValueBlock({
           value={value}
           type={type}
           picking={picking}
-          title={<span className="font-medium">{valueLocation.port}</span>}
+          title={<span className="font-medium">{label}</span>}
         />
       </ul>
     )
@@ -46,7 +49,7 @@ export function ValueBlock({
     <div>
       <div className="flex h-6 items-center gap-2 text-xs">
         <TypeGlyph type={type} size={11} />
-        <span className="flex-1 truncate font-medium">{valueLocation.port}</span>
+        <span className="flex-1 truncate font-medium">{label}</span>
         <span className="figures min-w-0 truncate text-2xs text-ink-3">{type}</span>
       </div>
       {layout === 'json' ? (
