@@ -98,8 +98,9 @@ function offersOf(overlay: PickerOverlay, bricks: readonly Brick[], graphContext
     return bricks.flatMap((brick): PickerChoice | PickerChoice[] => {
       const joins = wiresToNext(graphContext, end, brick, settingsOf(brick))
       const [first] = joins.filter((join) => !('port' in end) || (join.from.node === end.node && join.from.port === end.port))
-      // A brick that pays is offered although the user must choose its input.
-      if (!first && brick.settle?.account)
+      // A brick that pays is offered although the user must choose its input, and a call although only its function will give it inputs.
+      const getsInputsLater = brick.settle !== undefined && brick.editor?.fixedPorts?.inputs !== undefined
+      if (!first && (brick.settle?.account || getsInputsLater))
         return {
           brick,
           announcement: editorTexts.splice.added(brick.title),
