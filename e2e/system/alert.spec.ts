@@ -28,6 +28,7 @@ test('an alert that was drawn by mouse fires once when a line is crossed', async
     await field(page, 'lower').locator('input').fill('1')
     await add(page, 'Notify')
     await field(page, 'url').locator('input').fill(alertUrl)
+    await page.getByRole('radio', { name: 'As often as Hysteresis allows' }).check()
     // What is deployed writes to a chain too: the price at which the line was crossed.
     await brick(page, 'Hysteresis').click()
     await add(page, 'Feed write')

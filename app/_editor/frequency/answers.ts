@@ -2,6 +2,7 @@ import type { CardView } from '@/app/_graph/brick-layout'
 import type { BrickRow } from '@/bricks/kit'
 import { brickLabel, type Catalogue, expandGraph, type Frequency, findBrick, frequenciesOf, type Graph } from '@/engine/core'
 import type { Problem } from '../state/problems'
+import { OPEN_QUESTION } from './open-question'
 import { frequencyTexts as texts } from './texts'
 
 /** How often a call or message happens, as the editor states it. */
@@ -34,9 +35,6 @@ export const openQuestionsOf = (answers: Answers): Problem[] =>
   [...answers]
     .filter(([, { isOpen }]) => isOpen)
     .map(([node]) => ({ kind: 'unfinished', severity: 'warning', code: OPEN_QUESTION, node, message: texts.nextStep }))
-
-/** The code of such a step. The question shows it itself, so the inspector does not list it again. */
-export const OPEN_QUESTION = 'frequency_unanswered'
 
 /** Adds to the view of each call the row that states its answer on its card. */
 export function withAnswerRows(views: Readonly<Record<string, CardView>>, answers: Answers): Record<string, CardView> {

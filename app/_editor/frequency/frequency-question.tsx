@@ -31,6 +31,8 @@ function Question({ node, answer }: { node: string; answer: Answer }) {
 
   function choose(choice: Choice) {
     withBricks(store, [GUARD_BRICK], () => {
+      // The wires that a function just typed calls for must be drawn before this edit.
+      store.getState().finishSettings()
       const state = store.getState()
       const graph = setFrequency(state.history.present, state.catalogue, node, choice)
       if (!graph) return
@@ -53,7 +55,7 @@ function Question({ node, answer }: { node: string; answer: Answer }) {
       </p>
       {CHOICES.map((choice) => {
         const obstacle = obstacleTo(choice, answer, impossible)
-        const isGoverned = choice === 'every_run' && chosen === choice && answer.kind === 'governed'
+        const isGoverned = choice === 'every_run' && answer.kind === 'governed' && !answer.hasGuard
         const label = isGoverned ? texts.governedOption(answer.governedBy) : texts.options[choice]
         return (
           <label

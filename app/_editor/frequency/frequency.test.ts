@@ -10,7 +10,7 @@ import { usedPorts } from '../edit/used-ports'
 import { compileGraph } from '../state/compiled'
 import { loadCompiler } from '../state/lazy-compiler'
 import { makeStore } from '../state/make-store'
-import { askBeforeDeploy } from './ask-before-deploy'
+import { askBeforeDeploy } from './open-question'
 import { type Choice, setFrequency } from './set-frequency'
 
 beforeAll(loadCompiler)

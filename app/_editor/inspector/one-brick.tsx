@@ -13,6 +13,7 @@ import { uiTexts } from '../../_ui/texts'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
 import { useMenuEntries } from '../commands/use-menu'
+import { OPEN_QUESTION } from '../frequency/open-question'
 import { useEditor } from '../state/context'
 import type { Problem } from '../state/problems'
 import { shownProblems } from '../state/shown-problems'
@@ -122,7 +123,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
           {brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />}
           {brick?.settle?.layout && !lacksRequiredSetting(brick, node.config) && <BrickCalls node={node.id} />}
           {/* Problems are listed below the fields, so that the fields do not shift while the user types. */}
-          <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
+          <Problems diagnostics={diagnostics.filter((one) => !hasField(one) && one.code !== OPEN_QUESTION)} />
         </fieldset>
       )}
       <BrickData node={node} brick={brick} inputs={environment.seen.inputs} types={dataTypes} />
