@@ -56,7 +56,7 @@ const states: readonly { name: string; go: (page: Page) => Promise<unknown>; sho
       await page.keyboard.press('/')
       await page.keyboard.type('script')
       await page.keyboard.press('Enter')
-      await page.getByRole('button', { name: /problems?$/ }).click()
+      await page.getByRole('button', { name: /problems?$|^To do$/ }).click()
     },
     shows: (page) => page.locator('[data-code] .cm-content'),
   },

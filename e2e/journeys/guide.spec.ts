@@ -42,9 +42,9 @@ async function openCounting(page: Page) {
       await expect(guide).toContainText('It compiles.')
       // The mocks have no TLS, which is the only warning.
       await page.getByRole('button', { name: /^\d+ problems?$/ }).click()
-      await expect(page.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^(warning|error)$/ }) })).toHaveText([
-        /insecure_url/,
-      ])
+      await expect(
+        page.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^(Has a warning|Has a problem|Unfinished)$/ }) }),
+      ).toHaveText([/insecure_url/])
       await click(guide, /^Dry run it/)
       await expect(page.getByText('Agreed on').first()).toBeVisible()
       const payload = values.map((value) => value.toString(16).padStart(64, '0')).join('')

@@ -8,6 +8,18 @@ test('three bricks from the palette get a trigger and one Median, and the userâ€
   await add(page, 'Price oracle')
   await expect(page.getByText(/^Added Interval/)).toBeVisible()
   await add(page, 'Condition')
+  await test.step('the Condition waits for its value, in its field, and nothing is red', async () => {
+    const value = page.getByRole('textbox', { name: 'Compared with' })
+    await expect(value).toBeFocused()
+    await expect(value).toHaveAccessibleDescription('Enter the value to compare with.')
+    await expect(brick(page, 'Condition').getByRole('img', { name: 'Unfinished' })).toBeVisible()
+    await expect(page.getByRole('img', { name: 'Has a problem' })).toHaveCount(0)
+    await value.blur()
+    await page.getByRole('button', { name: /^Next, in Condition/ }).click()
+    await expect(value).toBeFocused()
+    await page.keyboard.type('50')
+    await expect(brick(page, 'Condition')).toContainText('is above 50')
+  })
   await add(page, 'Feed write')
   await expect(page.getByText(/^Added Median/)).toBeVisible()
   await savedWith(page, [

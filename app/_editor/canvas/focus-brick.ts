@@ -6,11 +6,6 @@ if (typeof window !== 'undefined') for (const kind of ['keydown', 'pointerdown']
 /** Counts key and button presses, so that deferred work can detect that the user has acted in the meantime. */
 export const userInputCount = (): number => inputCount
 
-/** Ends the attempts of {@link focusBrick}, so that a field can keep the focus. */
-export function stopFocusingBrick(): void {
-  inputCount++
-}
-
 let keptOff: { id: string; since: number } | undefined
 
 /** Stops {@link focusBrick} from taking the focus out of a brick’s form, until the user presses something. */

@@ -8,11 +8,13 @@ const RETRY_FRAMES = 30
 export function focusBrickField(node: string, field: string): void {
   const since = userInputCount()
   keepFocusOffBrick(node)
+  let hasFocused = false
   function focus(framesLeft: number) {
     if (userInputCount() !== since) return
     // A custom brick opens in a dialog with a form of its own, which comes later in the document.
     const form = [...document.querySelectorAll(`[data-brick-form="${CSS.escape(node)}"]`)].at(-1)
-    if (form && !form.contains(document.activeElement)) focusField(form, field)
+    const isInOtherField = hasFocused && document.activeElement?.matches('input, textarea, [contenteditable=true]')
+    if (form && !isInOtherField && focusField(form, field)) hasFocused = true
     if (framesLeft > 0) requestAnimationFrame(() => focus(framesLeft - 1))
   }
   focus(RETRY_FRAMES)

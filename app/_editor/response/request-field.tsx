@@ -1,5 +1,5 @@
 'use client'
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { toProblem } from '@/app/_client/problem'
 import { Button } from '@/app/_ui/controls/button'
 import { toast } from '@/app/_ui/overlays/toast'
@@ -17,7 +17,6 @@ import { useEditor, useEditorStore } from '../state/context'
 import { DocumentFields } from './document-fields'
 import { fetchFromBrick, requestKeyOf } from './fetched-responses'
 import { responseTexts as texts } from './texts'
-import { useFocusWhenAdded } from './use-focus-when-added'
 import { useResponse } from './use-response'
 
 /** The URL of a source, with its response below. A request is sent only on Enter or with the button. */
@@ -33,8 +32,6 @@ export function RequestField({ hints, ...props }: WidgetProps & { hints: Documen
   const url = node.config[hints.setting]
   const hasUrl = typeof url === 'string' && /^https?:\/\/./i.test(url.trim())
   const method = String(node.config.method)
-  const input = useRef<HTMLInputElement>(null)
-  useFocusWhenAdded(input, node, !url)
 
   function send() {
     setHeld(undefined)
@@ -61,7 +58,7 @@ export function RequestField({ hints, ...props }: WidgetProps & { hints: Documen
   )
   return (
     <>
-      <UrlWidget {...props} request={{ input, help: response.state === 'none' ? prompt : undefined, button, onEnter: submit }} />
+      <UrlWidget {...props} request={{ help: response.state === 'none' ? prompt : undefined, button, onEnter: submit }} />
       <div className="mt-1 flex flex-col gap-2 pb-1 empty:hidden">
         {isHeld && !hasUrl && <Notice tone="info">{texts.noUrl}</Notice>}
         {isHeld && hasUrl && (

@@ -109,7 +109,7 @@ export const editorStates: readonly State[] = [
     steps: (stage) =>
       withWorkflow(stage, brokenGraph, async ({ page }) => {
         await page.keyboard.press('p')
-        await expect(page.getByText('Does not compile').first()).toBeVisible()
+        await expect(page.getByRole('button', { name: /^Next/ })).toBeVisible()
       }),
   },
   {

@@ -1,5 +1,5 @@
 'use client'
-import { type ReactNode, type RefObject, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { Combo, type ComboOption } from '@/app/_ui/controls/combo'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { secretReference } from '@/bricks/kit'
@@ -67,7 +67,6 @@ function TimeZoneWidget(props: WidgetProps) {
 
 /** What the URL of a source has besides its text: the ways to send its request. */
 interface UrlRequest {
-  input: RefObject<HTMLInputElement | null>
   help: string | undefined
   button: ReactNode
   onEnter: () => void
@@ -76,8 +75,7 @@ interface UrlRequest {
 /** Edits a URL. A secret’s name can be inserted at the caret. */
 export function UrlWidget({ request, ...props }: WidgetProps & { request?: UrlRequest }) {
   const { field, node, onChange } = props
-  const ownInput = useRef<HTMLInputElement>(null)
-  const input = request?.input ?? ownInput
+  const input = useRef<HTMLInputElement>(null)
   const text = textOf(shownValue(props))
   return (
     <WidgetFrame props={props} help={request?.help}>
