@@ -1,4 +1,14 @@
-import { brickLabel, type Catalogue, expandGraph, findBrick, type Graph, instanceName, instancesAround, type PortRef } from '@/engine/core'
+import {
+  brickLabel,
+  type Catalogue,
+  expandGraph,
+  findBrick,
+  type Graph,
+  instanceName,
+  instancesAround,
+  type PortRef,
+  portLabel,
+} from '@/engine/core'
 import { conditionTexts as texts } from '../texts/conditions'
 import { PASS } from './brick-decisions'
 import type { LostCondition } from './lost-conditions'
@@ -17,13 +27,17 @@ export function describeBrick(graph: Graph, catalogue: Catalogue, id: string): s
   return [...around, found ? brickLabel(found.node, found.brick) : id].join(' › ')
 }
 
-/** Names a condition by its branch, its brick and that card’s subtitle: `“true” of Condition (is above 9000)`. */
+/** Names a condition by its branch, its brick and that card’s subtitle: `“True” of Condition (is above 9000)`. */
 export function describeCondition(graph: Graph, catalogue: Catalogue, { node: id, branch }: LostCondition): string {
   const { node, brick } = brickAt(graph, catalogue, id) ?? {}
   const parsed = brick?.config.safeParse(node?.config)
   // Only the subtitle of a flow brick says what it tests.
   const detail = parsed?.success && brick?.kind === 'flow' ? brick.editor?.subtitle?.(parsed.data) : undefined
-  return texts.condition(describeBrick(graph, catalogue, id), branch === PASS ? undefined : branch, detail)
+  return texts.condition(
+    describeBrick(graph, catalogue, id),
+    branch === undefined || branch === PASS ? undefined : portLabel(branch),
+    detail,
+  )
 }
 
 /** Names the condition that a signal stands for. A trigger’s signal is named by its brick. */

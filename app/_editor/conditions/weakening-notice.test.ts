@@ -28,7 +28,7 @@ describe('an edit that lets a write happen in more runs', () => {
     await runOn(store, 'edit.delete', [], GUARDED)
     expect(noticeOf(store)).toMatchObject({
       title: 'Feed write lost a condition',
-      text: 'It can now run without “true” of Condition (is above 9000).',
+      text: 'It can now run without “True” of Condition (is above 9000).',
     })
   })
 

@@ -34,7 +34,7 @@ export const connectTexts = {
       `${brick} has no ${input ? 'input' : 'output'} for a ${signal ? 'signal' : 'value'}.${input && !signal ? ' Some bricks get inputs from their settings, such as a function’s parameters.' : ''}`,
     choosePort: 'This value may decide a payment. Drop the wire on the port that you mean.',
     noSignal: (source: string, brick: string) =>
-      `${brick} has no input for this value, and ${source} has no signal that says when there is one. Add a Condition after ${source}, and connect its “true”.`,
+      `${brick} has no input for this value, and ${source} has no signal that says when there is one. Add a Condition after ${source}, and connect its “True”.`,
     circle: 'This wire would create a cycle.',
   },
 } as const

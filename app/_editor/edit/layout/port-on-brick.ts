@@ -1,6 +1,6 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
 import { mayAutoWire } from '@/bricks/kit'
-import { findBrick, misfitAtPort, type PortRef, typeOf, type Wire } from '@/engine/core'
+import { findBrick, misfitAtPort, type PortRef, portLabel, typeOf, type Wire } from '@/engine/core'
 import { controlInputOf } from '../../conditions/control-wire'
 import { describeBrick } from '../../conditions/describe-conditions'
 import { signalAfter } from '../../conditions/signal-after'
@@ -128,6 +128,7 @@ function runAfter(context: GraphContext, output: PortRef, id: string, misfit?: s
   const { title, sameSignal, noValue } = connectTexts.runsAfter
   // Advice on converting a trigger’s own values would lead away from the usual first wire.
   const advice = brickOf(context, output.node)?.kind === 'trigger' ? undefined : misfit
-  const text = advice === undefined ? noValue(output.port) : `${noValue(output.port)} ${advice}`
+  const unsent = noValue(portLabel(output.port))
+  const text = advice === undefined ? unsent : `${unsent} ${advice}`
   return { from, to, note: { title: (from.node === output.node ? title : sameSignal)(target, source), text } }
 }
