@@ -41,6 +41,13 @@ describe('a second control wire', () => {
       result: ['above.true > below', 'above.true > tell', 'below.true > limit', 'limit.pass > feed'],
     },
     {
+      name: 'goes before the Only once of a call',
+      wires: ['above.true > once.run', 'once.pass > pay.run'],
+      added: 'moved.pass',
+      target: 'pay',
+      result: ['above.true > moved', 'moved.pass > once', 'once.pass > pay'],
+    },
+    {
       name: 'chains the other way round if the new Condition controls another brick',
       wires: ['above.true > feed.run', 'below.false > tell.run'],
       added: 'below.true',
@@ -81,6 +88,15 @@ describe('a second control wire', () => {
     const store = drawn(wires, `${added} > feed.run`)
     expect(questionIn(store).question).toMatchObject({ isExclusive: true, both: undefined })
     expect(store.getState().history.past).toEqual([])
+  })
+
+  it.each<[Answer, string]>([
+    ['either', 'merge.value > once'],
+    ['replace', 'level.no > once'],
+  ])('keeps a call behind its Only once after the answer “%s”', (answer, start) => {
+    const store = drawn(['level.yes > once.run', 'once.pass > pay.run'], 'level.no > pay.run')
+    answerQuestion(store, questionIn(store), answer)
+    expect(controlWiresIn(store)).toEqual([start, 'once.pass > pay'])
   })
 
   it.each<[Answer, string[], boolean]>([

@@ -16,6 +16,8 @@ export interface Chaining {
 /** A second control wire that the user has to decide on. `old` is the signal that the input has. */
 export interface ControlQuestion {
   kind: 'ask'
+  /** The brick that the user drew the wire to. `wire` ends at its Only once, if it has one. */
+  target: string
   wire: Wire
   old: PortRef
   isExclusive: boolean
@@ -45,9 +47,16 @@ export function planWire(graph: Graph, catalogue: Catalogue, wire: Wire): WirePl
   if (implies(added, existing)) return replaced
   if (implies(existing, added)) return { kind: 'implied', graph, old }
   const wanted = allOf([existing, added])
-  if (!wanted.some(canHold)) return { kind: 'ask', wire, old, isExclusive: true, both: undefined }
-  const both = bestChaining({ graph, catalogue, before, wanted }, wire, old)
-  return both?.affected.length === 0 ? { kind: 'chain', graph: both.graph, old } : { kind: 'ask', wire, old, isExclusive: false, both }
+  const isExclusive = !wanted.some(canHold)
+  const both = isExclusive ? undefined : bestChaining({ graph, catalogue, before, wanted }, wire, old)
+  if (both?.affected.length === 0) return { kind: 'chain', graph: both.graph, old }
+  // No answer may let a call bypass its own Only once, so the question is about the signal before that brick.
+  const isOnlyOnce = before.bricks.get(old.node)?.brick.state?.writesOnce === true
+  const isOwn = graph.wires.every((other) => other.from.node !== old.node || other.to.node === to.node)
+  const asksEarlier = isOnlyOnce && isOwn && !reaches(graph, old.node, from.node)
+  const earlier = asksEarlier ? planWire(graph, catalogue, { from, to: { node: old.node, port: 'run' } }) : undefined
+  if (earlier?.kind === 'ask') return { ...earlier, target: to.node }
+  return { kind: 'ask', target: to.node, wire, old, isExclusive, both }
 }
 
 const sourceAt = ({ wires }: Graph, input: PortRef): PortRef | undefined => wires.find(({ to }) => samePort(to, input))?.from

@@ -11,6 +11,7 @@ import { joinFlow } from '../edit/join-flow'
 import { type WireDrop, wireToBrick, wireToPort } from '../edit/layout/port-on-brick'
 import { addNode, spliceNode } from '../edit/nodes'
 import { splicePortsOf } from '../edit/splice'
+import { setFrequency } from '../frequency/set-frequency'
 import { type EditorStore, wireKey } from '../state/store'
 import { answerQuestion } from './answer-question'
 import { BRICKS, commandRunner, graphIn, pack, storeOf } from './conditions.fixture'
@@ -134,6 +135,16 @@ const EDITS = {
     const signature = pick(['payout()', 'setPrice(uint256 price)']) ?? ''
     store.getState().configure(setNamed(graphIn(store), 'pay', 'signature', signature))
     store.getState().finishSettings()
+  },
+  answerFrequency({ store, pick }: Turn) {
+    const { catalogue, commit } = store.getState()
+    const graph = setFrequency(
+      graphIn(store),
+      catalogue,
+      pick(['pay', 'tell']) ?? '',
+      pick(['every_run', 'on_change', 'once'] as const) ?? 'once',
+    )
+    if (graph) commit({ graph })
   },
   fix({ store, pick }: Turn) {
     const { compiled, catalogue, add } = store.getState()

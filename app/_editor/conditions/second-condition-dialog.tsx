@@ -13,7 +13,7 @@ const texts = conditionTexts.question
 export function SecondConditionDialog({ overlay }: { overlay: SecondConditionOverlay }) {
   const store = useEditorStore()
   const { graph } = overlay.edit
-  const { wire, old, both, isExclusive } = overlay.question
+  const { target, wire, old, both, isExclusive } = overlay.question
   const catalogue = withCustomBricks(store.getState().catalogue, graph)
   const nameOf = (id: string) => describeBrick(graph, catalogue, id)
   const existing = describeSignal(graph, catalogue, old)
@@ -26,7 +26,7 @@ export function SecondConditionDialog({ overlay }: { overlay: SecondConditionOve
   const whyNotBoth = isExclusive ? texts.exclusive : texts.unchainable
   const situation = texts.text(existing, describeSignal(graph, catalogue, wire.from))
   return (
-    <Window title={texts.title(nameOf(wire.to.node))} text={both ? situation : `${situation} ${whyNotBoth}`} onClose={close}>
+    <Window title={texts.title(nameOf(target))} text={both ? situation : `${situation} ${whyNotBoth}`} onClose={close}>
       <div className="flex flex-col gap-2">
         {choices.map(({ answer, label, note }) => (
           <button
