@@ -31,7 +31,7 @@ const GUARDED_FEED = {
     'price.price → agree.value',
     'agree.value → above.left',
     'agree.value → moved.value',
-    'moved.value → feed.value',
+    'agree.value → feed.value',
     'above.true → feed.run',
   ].map(wire),
   meta: { summary: '', tags: [], targets: {} },
