@@ -13,7 +13,7 @@ import { useOfferedFixes } from '../use-offered-fixes'
 
 /** The first step that the workflow still needs. A click leads to its field, or does it if there is nothing to enter or choose. */
 export function NextStep() {
-  const step = useEditor((state) => (state.readOnly ? undefined : shownProblems(state).find(({ kind }) => kind === 'unfinished')))
+  const step = useEditor((state) => (state.readOnly ? undefined : shownProblems(state).find(({ kind }) => kind !== 'warning')))
   const nameOf = useStepName()
   const reveal = useRevealProblem()
   const applyFix = useFix()
@@ -36,5 +36,6 @@ export function NextStep() {
   )
 }
 
-/** A fix for a setting, or for what to write, is only a proposal, which the user should see beside its alternatives. */
-const needsChoice = ({ code, path, choices }: Problem): boolean => path !== undefined || choices !== undefined || code === 'no_settle'
+/** A fix for a mistake, a setting or what to write is only a proposal, which the user should see beside its alternatives. */
+const needsChoice = ({ kind, code, path, choices }: Problem): boolean =>
+  kind === 'wrong' || path !== undefined || choices !== undefined || code === 'no_settle'
