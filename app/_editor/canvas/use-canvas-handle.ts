@@ -61,9 +61,10 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
     const view = flow.getViewport()
     const wereVisible = elementsRef.current.nodes.filter((node) => isInView(brickBox(node), view, areaBefore))
     const selected = wereVisible.find((node) => node.selected)
-    const next = keepInView(wereVisible.map(brickBox), selected && brickBox(selected), view, area)
+    const cards = cardBoxesOf(flowStore.getState().domNode).filter((card) => isInView(card, view, areaBefore))
+    const next = keepInView([...wereVisible.map(brickBox), ...cards], selected && brickBox(selected), view, area)
     if (next) void flow.setViewport(next)
-  }, [flow, measureArea, elementsRef])
+  }, [flow, flowStore, measureArea, elementsRef])
 
   const canvasElement = useStore((state) => state.domNode)
   useEffect(() => {
@@ -133,6 +134,15 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
     return () => store.getState().set({ canvas: undefined })
   }, [flow, fitTo, uncover, reveal, store, elementsRef, zoomTarget, toCanvasId, readOnly])
 }
+
+/** The cards among the bricks, such as “In words”, in canvas coordinates. */
+const cardBoxesOf = (canvas: HTMLElement | null): Box[] =>
+  [...(canvas?.querySelectorAll<HTMLElement>('.canvas-card') ?? [])].map((card) => ({
+    x: card.offsetLeft,
+    y: card.offsetTop,
+    width: card.offsetWidth,
+    height: card.offsetHeight,
+  }))
 
 function middleOf(flow: ReturnType<typeof useReactFlow>): Point {
   const box = topCanvas()?.getBoundingClientRect()

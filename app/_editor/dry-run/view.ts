@@ -54,7 +54,9 @@ export function marksOf(result: DryRunResult): WorkerMark[] {
 }
 
 /** Returns one wire strand for each worker that sent a value, with the inliers first. */
-export function strandsOf({ observations }: DryRunResult): StrandState[] {
+export function strandsOf(result: DryRunResult): StrandState[] {
+  const { observations } = result
+  if (observations.every((one) => hadNothingToAgreeOn(result, one))) return observations.map(() => 'agreed')
   const count = (how: Observation['judged'], state: StrandState) => observations.filter(({ judged }) => judged === how).map(() => state)
   return [...count('inlier', 'agreed'), ...count('outlier', 'out'), ...count('equivocated', 'out'), ...count('late', 'late')]
 }

@@ -39,6 +39,7 @@ async function dryRun(page: Page): Promise<void> {
 
 async function addWrongValues(page: Page, count: number): Promise<void> {
   await page.getByRole('button', { name: 'Faults', exact: true }).click()
+  await page.getByRole('button', { name: 'Per worker', exact: true }).click()
   const slider = page.getByRole('slider', { name: /^Wrong value/ })
   await slider.focus()
   for (let step = 0; step < count; step++) await page.keyboard.press('ArrowRight')

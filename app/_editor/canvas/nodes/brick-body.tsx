@@ -66,7 +66,9 @@ function NotedRow({ id, label, value, note }: BrickRow & { id: string; note: str
 function Committee({ id, isUnverified }: { id: string } & Pick<BrickLayout, 'isUnverified'>) {
   const n = useEditor((state) => state.dry.n)
   const run = useEditor((state) => state.dry.run)
-  const hasResult = run.state === 'done' && wasJudged(run.result) && (run.result.judgements[id] || run.result.observations.length > 0)
+  // A brick that was added since the run, or left out of it, has had no vote.
+  const tookPart = run.state === 'done' && run.compiled.plan.steps.some((step) => step.id === id)
+  const hasResult = tookPart && wasJudged(run.result) && (run.result.judgements[id] || run.result.observations.length > 0)
   const { q, f } = hasResult ? run.result.committee : quorumOf(n)
   const marks = hasResult ? marksOf(run.result) : planWorkers(n, q)
   const { agree } = countQuorum(marks, q)

@@ -40,7 +40,7 @@ export function RunResult({ run }: { run: CompletedDryRun }) {
           {isRefused ? <RunRefusal run={run} offersFixes={!isEdited} /> : <Sentences run={run} facts={facts} />}
           {partial && !pause && !isRefused && <StoppedAt partial={partial} />}
           {agreedValue(result) && <CommitteeLine run={run} />}
-          {!partial && result.ok && !hasOutputs(run.compiled) && <p className="text-ink-3">{texts.noOutputsYet}</p>}
+          {!partial && !isEdited && result.ok && !hasOutputs(run.compiled) && <p className="text-ink-3">{texts.noOutputsYet}</p>}
           {[...doubts].map((message) => (
             <p key={message} className="text-warn">
               {message}
@@ -49,9 +49,9 @@ export function RunResult({ run }: { run: CompletedDryRun }) {
           {!isEdited && <CompareButtons className="mt-1" />}
         </div>
         {tested.length > 0 && !isEdited && !pause && <TryValues tested={tested} trial={trial?.values ?? []} facts={facts} />}
+        {isEdited && <OutdatedNotice />}
       </div>
       {trial && <TrialNotice values={trial.values} />}
-      {isEdited && !isRunning && <OutdatedNotice />}
     </div>
   )
 }
