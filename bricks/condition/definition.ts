@@ -6,9 +6,9 @@ import { describeDecision } from './describe-decision'
 import { conditionFlow } from './flow'
 import { valueTestOf } from './value-test'
 
-/** Writes the comparison, such as “is above 50” or “> 50”. */
-function describe({ operator, right }: Version3Config, style: 'words' | 'sign'): string {
-  const comparison = OPERATORS[operator][style]
+/** Writes the comparison, such as “is above 50”. */
+function describe({ operator, right }: Version3Config): string {
+  const comparison = OPERATORS[operator].words
   if (!takesRight(operator)) return comparison
   return `${comparison} ${right === '' ? '“”' : (right ?? '…')}`
 }
@@ -46,7 +46,7 @@ export const condition = defineBrick({
   outputs: { true: 'signal', false: 'signal' },
   flow: { ...conditionFlow, testsValue: valueTestOf },
   check: ({ config, inputs }) => checkEntered(config, inputs) ?? checkCondition({ ...config, right: config.right ?? '' }, inputs),
-  summaryPhrase: (config) => `if it ${describe(config, 'words')}`,
+  summaryPhrase: (config) => `if it ${describe(config)}`,
   editor: {
     describeDecision,
     searchPresets: [
@@ -59,8 +59,7 @@ export const condition = defineBrick({
     ],
     initialSettings: { right: null },
     describeMissing: () => ENTER_VALUE,
-    subtitle: (config) => describe(config, 'words'),
-    rows: (config) => [{ label: 'When', value: describe(config, 'sign') }],
+    subtitle: describe,
   },
   codes: {
     different_units: {
