@@ -59,7 +59,7 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
           <WorkerSquares workers={marksOf(result)} q={result.committee.q} label={outcomeSentence(result)} />
         </section>
       )}
-      {!result && sentences.length > 0 && (
+      {!result && compiled.result.ok && sentences.length > 0 && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
           <h3 className="font-strong text-sm">{cardTexts.inWords}</h3>
           <p className="mt-1 text-ink-2 text-sm">{sentences.join(' ')}</p>
