@@ -32,7 +32,7 @@ export function BackToResponse({ node }: { node: GraphNode }) {
         icon={<ArrowLeft size={13} aria-hidden="true" />}
         onClick={() => {
           store.getState().select([source])
-          store.getState().canvas?.focus(source)
+          store.getState().canvas?.reveal(source)
         }}
       >
         {texts.back}
