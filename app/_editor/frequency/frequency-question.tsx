@@ -47,6 +47,7 @@ function Question({ node, answer }: { node: string; answer: Answer }) {
   return (
     <div
       role="radiogroup"
+      data-frequency-question=""
       aria-labelledby={name}
       className={cx('mx-4 mb-3 min-w-0 rounded-2 border p-1.5', answer.isOpen ? 'border-accent' : 'border-line')}
     >

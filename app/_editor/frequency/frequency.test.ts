@@ -3,6 +3,7 @@ import { brickLayoutOf } from '@/app/_graph/brick-layout'
 import { bricks } from '@/bricks'
 import { catalogue, graphOf, type Nodes } from '@/engine/analysis/stress/stress.fixture'
 import { compile, findBrick, frequenciesOf, type Graph, makeBundle, newestBrick, parseGraphText, withoutPins } from '@/engine/core'
+import { drawWire } from '../conditions/draw-wire'
 import { addNode, connect, spliceNode } from '../edit/nodes'
 import { bricksBetween } from '../edit/splice'
 import { summariseGraph } from '../edit/summary'
@@ -114,6 +115,18 @@ test('a condition that is inserted behind Only once moves before it, in the same
   )
   store.getState().undo()
   expect(store.getState().history.present).toBe(graph)
+})
+
+test.each([
+  ['once', 'trigger.run>pay.run', 'above'],
+  ['on_change', 'above.true>pay.run', 'below'],
+] as const)('the answer %s stays true if a condition is wired to the call later', (choice, wires, added) => {
+  const graph = rain({ ...pay, below: ['condition', { operator: 'lt', right: '90' }] }, `agree.value>below.left ${wires}`)
+  const store = makeStore(bricks, answered(graph, choice))
+  drawWire(store, { from: { node: added, port: 'true' }, to: { node: 'pay', port: 'run' } })
+  const { present } = store.getState().history
+  expect([kindOf(present), compile(present, catalogue).ok]).toEqual([choice, true])
+  expect(lastSentence(present)).toMatch(added === 'above' ? /^If rainfall_mm is above 50, / : /above 50.*below 90|below 90.*above 50/)
 })
 
 function addCall(trigger?: string) {

@@ -12,6 +12,8 @@ export function askBeforeDeploy(state: EditorState): boolean {
   state.set({ aside: 'brick' })
   state.select([node])
   state.canvas?.reveal(node)
+  // The brick may already be selected, with its inspector scrolled past the question.
+  globalThis.document?.querySelector('[data-frequency-question]')?.scrollIntoView({ block: 'nearest' })
   toast.info(texts.beforeDeploy, { id: 'frequency' })
   return true
 }

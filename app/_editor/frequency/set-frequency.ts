@@ -124,7 +124,7 @@ function withGuard(graph: Graph, catalogue: Catalogue, call: string, choice: Cho
   const nodes = added.graph.nodes.map((node) => (node.id === added.id ? { ...node, id, ...(former?.name && { name: former.name }) } : node))
   const started = connect({ ...added.graph, nodes }, start, { node: id, port: 'run' }).graph
   const above = { graph: connect(started, { node: id, port: 'pass' }, { node: call, port: 'run' }).graph }
-  const isBelowStart = graph.nodes.some((node) => node.id === start.node && node.position.y < y - GUARD_STEP)
+  const isBelowStart = graph.nodes.some((node) => node.id === start.node && node.position.y + GUARD_STEP <= y - GUARD_STEP)
   if (isBelowStart && avoidOverlap(graph, above, catalogue) === above) return above.graph
   // Signals run downwards, so the guard takes the place of the call, which moves below it.
   const positions = new Map([

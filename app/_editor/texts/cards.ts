@@ -30,7 +30,7 @@ export const cardTexts = {
   zoneNotes: {
     worker: (n: number) => `runs on ${n} workers`,
     agreed: (q: number) => `one value from at least ${q}`,
-    chain: () => 'for the whole committee',
+    chain: () => 'as agreed',
   },
   inWords: 'In words',
   sentences: {
