@@ -36,7 +36,7 @@ test('a dry run stops at an unfinished brick, then states its result and tries a
   await page.getByRole('button', { name: 'Dry run', exact: true }).click()
   await expect(result).toContainText('Stopped at Condition')
   await result.getByRole('button', { name: 'Condition' }).click()
-  await page.getByRole('textbox', { name: 'Compare to' }).fill('50')
+  await page.getByRole('textbox', { name: 'Compared with' }).fill('50')
   await result.getByRole('button', { name: 'Run again' }).click()
   await expect(result).toContainText('12.4 is not above 50, so nothing is called.')
   await waitSaved(page)
