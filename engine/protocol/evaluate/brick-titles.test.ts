@@ -27,6 +27,6 @@ test('a message that fails or is retried has its name', () => {
   )
 })
 
-test('a version without a stored graph has no names', () => {
-  expect(givenNamesInDrawing(undefined, catalogue).size).toBe(0)
+test.each([undefined, '{"format":"phat.graph/99"}', '{"nodes":['])('a version whose stored graph is %s has no names', (text) => {
+  expect(givenNamesInDrawing(text, catalogue).size).toBe(0)
 })

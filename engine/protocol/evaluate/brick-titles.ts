@@ -31,9 +31,16 @@ export function givenNamesOf(graph: Graph, catalogue: Catalogue): GivenNames {
   )
 }
 
-/** Returns the names in the graph that is stored with a deployment’s version. A version without a stored graph has none. */
-export const givenNamesInDrawing = (text: string | null | undefined, catalogue: Catalogue): GivenNames =>
-  text ? givenNamesOf(graphSchema.parse(JSON.parse(text)), catalogue) : NO_NAMES
+/** Returns the names in the graph that is stored with a deployment’s version. A version without a readable graph has none. */
+export function givenNamesInDrawing(text: string | null | undefined, catalogue: Catalogue): GivenNames {
+  if (!text) return NO_NAMES
+  try {
+    return givenNamesOf(graphSchema.parse(JSON.parse(text)), catalogue)
+  } catch {
+    // Runs need only the bundle, so a damaged graph must not stop the health checks, alerts and lists that describe them.
+    return NO_NAMES
+  }
+}
 
 function withEffectNames(reason: string, names: GivenNames): string {
   return reason.replace(QUOTED_EFFECT_ID, (text, retried?: string, failed?: string) => {
