@@ -93,6 +93,10 @@ test('a message behind Only once is recorded when it is signed, and the next run
   })
 })
 
+test.each(['once feed', 'perform-once call'])('a message behind Only once does not record “%s” before it is delivered', (branch) => {
+  expect(policyOf(`interval ${branch}, once notify`).writes).toMatchObject([{ stateStoredAt: 'final' }])
+})
+
 test('older nodes count every feed beside Only once as a call', () => {
   expect(policyOf('interval once feed, feed', 'queues').writes.map(({ isAtMostOnce }) => isAtMostOnce)).toEqual([true, true])
 })

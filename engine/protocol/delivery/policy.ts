@@ -81,6 +81,8 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
   const hasOnceMessage = trackers.some(
     ({ countsSignedCalls, outputs }) => countsSignedCalls && outputs.some((id) => !content.settlements.some(({ node }) => node === id)),
   )
+  // Only a later run can make good these writes if they are lost, and the stored state would keep it from doing so.
+  const needsLaterRun = ({ isFeed, isAtMostOnce }: Write) => state === 'guard' || (isFeed && isAtMostOnce)
   const writes = workflow.writes.map((write): WritePolicy => {
     const reason = reasonOf(write, workflow)
     const isTracked = trackers.some(({ outputs }) => outputs.includes(write.node))
@@ -90,7 +92,7 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
       ...write,
       reason,
       ...DELIVERY_RULES[reason],
-      ...(hasOnceMessage && { stateStoredAt: 'signed' }),
+      ...(hasOnceMessage && !needsLaterRun(write) && { stateStoredAt: 'signed' }),
       commitsState: state === 'history' || state === 'guard' || isTracked || reason === 'filtered_feed',
       isLatestValue: write.isFeed || (state === 'last_write' && traits.gated.has(write.node) && !isPayment),
       isRepeatedIfLost: write.isFeed && !traits.counted.has(write.node),
