@@ -7,7 +7,8 @@ const JUMP_LIMIT = { brick: 'jump-limit', version: 2 }
 const AGREEMENTS = ['median', 'mean-trimmed', 'identical']
 const COLUMN_WIDTH = 240
 
-const findProposed = (graph: Graph, sources: string): GraphNode | undefined =>
+/** Returns the Jump limit that holds the proposed range of a Sources brick. */
+export const findProposed = (graph: Graph, sources: string): GraphNode | undefined =>
   downstreamOf(graph, sources).find(({ brick, config }) => brick === JUMP_LIMIT.brick && config.proposed === true)
 
 const withNode = (graph: Graph, node: GraphNode): Graph => ({

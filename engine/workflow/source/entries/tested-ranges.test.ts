@@ -21,12 +21,24 @@ it('removes the Jump limit of a proposed range when a Condition is wired after i
   const graph = dropTestedRanges(before, tested(before, 'jump-limit'), catalogue)
   expect(graph.nodes.map(({ id }) => id)).toEqual(['list', 'agree', 'feed', 'test'])
   expect(graph.wires).toContainEqual({ from: { node: 'agree', port: 'value' }, to: { node: 'test', port: 'left' } })
-  expect(guardsOf(graph)).toEqual([{}])
+  expect(guardsOf(graph)).toEqual([{ positive: true }])
+})
+
+it('lets 0 reach a Condition if the value goes into no feed', () => {
+  const feed = feedOf(urlEntry('a', { guards: { proposedRange: RANGE } }))
+  const before = { ...feed, wires: feed.wires.filter(({ to }) => to.node !== 'feed') }
+  expect(guardsOf(dropTestedRanges(before, tested(before, 'jump-limit'), catalogue))).toEqual([{}])
+})
+
+it('keeps a feed’s Jump limit if the Condition tests the value before it', () => {
+  const before = feedOf(urlEntry('a', { guards: { proposedRange: RANGE } }))
+  const after = tested(before, 'agree')
+  expect(dropTestedRanges(before, after, catalogue)).toBe(after)
 })
 
 it('removes the proposed ranges of entries, and keeps a typed one', () => {
   const before = feedOf(urlEntry('a', { guards: { proposedRange: RANGE } }), urlEntry('b', { guards: { range: RANGE } }))
-  expect(guardsOf(dropTestedRanges(before, tested(before, 'agree'), catalogue))).toEqual([{}, { range: RANGE }])
+  expect(guardsOf(dropTestedRanges(before, tested(before, 'agree'), catalogue))).toEqual([{ positive: true }, { range: RANGE }])
 })
 
 it('leaves a value that nothing tests, and one that was tested before the edit', () => {
