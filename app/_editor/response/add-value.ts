@@ -1,6 +1,5 @@
-import { truncate } from '@/bricks/kit'
 import type { TextType } from '@/bricks/kit/confirmed/text-types'
-import { type Catalogue, findBrick, type Graph, MAX_BRICK_NAME_LENGTH, NOT_IN_BRICK_NAME, newestBrick, type PortRef } from '@/engine/core'
+import { type Catalogue, findBrick, type Graph, newestBrick, type PortRef, toBrickName } from '@/engine/core'
 import { type AddBrick, type ConfirmedSource, drawReader, nameOfField, textTypeSetting, withRoomFor } from '@/engine/workflow/source'
 import type { Point } from '../../_graph/geometry'
 import { setConfig } from '../edit/config'
@@ -14,8 +13,6 @@ export interface FieldReading {
   source: Omit<ConfirmedSource, 'request'>
   textAs: TextType | undefined
 }
-
-const NOT_IN_NAME = new RegExp(`[${NOT_IN_BRICK_NAME}\\s]+`, 'g')
 
 /** Adds the reader of a field and its guards, beside the source or at `position`. The reader is named after the field. */
 export function addValue(
@@ -40,7 +37,7 @@ export function addValue(
   }
   const { json, text = json } = field.ports
   const { value, reader } = drawReader(add, { node: field.node, port: source.format === 'json' ? json : text }, source)
-  const name = truncate(nameOfField(source.confirmed).replace(NOT_IN_NAME, ' ').trim(), MAX_BRICK_NAME_LENGTH - 1) || 'value'
+  const name = toBrickName(nameOfField(source.confirmed)) ?? 'value'
   const nodes = graph.nodes.map((node) => (node.id === reader ? { ...node, name } : node))
   return { graph: withSample({ ...graph, nodes }, reader, field.text), value, name }
 }

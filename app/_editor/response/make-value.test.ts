@@ -74,7 +74,11 @@ it.each([
   ['result', '"0x10"', 'decimal', '16'],
   ['arrival', '"2026-03-01T12:00:00+01:00"', 'time', Date.parse('2026-03-01T11:00:00Z')],
   ['closeTime', '1772366400', 'time', 1_772_366_400_000],
+  ['timestamp_ms', '1772366400000', 'time', 1_772_366_400_000],
   ['volume', '1772366400', 'decimal', '1772366400'],
+  ['all_time_volume', '1772366400', 'decimal', '1772366400'],
+  ['total_created', '1772366400', 'decimal', '1772366400'],
+  ['uptime', '1772366400', 'decimal', '1772366400'],
 ])('reads %s: %s as %s', async (name, json, type, value) => {
   const { store, added, take, read } = open(`{"${name}":${json}}`)
   take([name])

@@ -10,7 +10,8 @@ const WORD = /^0x[\da-f]{64}$/i
 /** A hash does not begin with this many zeros, whereas a number in an ABI word does. */
 const PADDED_NUMBER = /^0x0{24}/
 const ID_NAME = /\b(?:id|uuid|hash|code|zip|ref|reference)$/
-const TIME_NAME = /time(?:stamp)?\b|\b(?:date|ts|dt|at|updated|created|expires|expiry|deadline|epoch)\b/
+/** The last word says what a field is, apart from a unit: “close time” is a time, and “all time volume” is not. */
+const TIME_NAME = /(?:\b(?:time|timestamp|datetime|date|ts|dt|at|updated|expires|expiry|deadline|epoch|unix)|^created)(?: (?:ms|s|utc))?$/
 
 /**
  * Says that a field is no quantity although it may look like one, and which type its text has, if any. Returns undefined for numbers,
