@@ -11,7 +11,18 @@ it.each([
   '/join#secret',
 ])('%s is not for a wallet’s popup', (address) => expect(carriesContent(address)).toBe(true))
 
-it.each(['/', '/s', '/open', '/settings#secrets', '/templates/a', '/w/new?template=a', '/login?next=%2Fworkflows', '/login?next=//'])(
-  '%s is an ordinary address',
-  (address) => expect(carriesContent(address)).toBe(false),
+it.each([
+  '/',
+  '/s',
+  '/open',
+  '/link#secret',
+  '/settings#secrets',
+  '/templates/a',
+  '/w/new?template=a',
+  '/login?next=%2Fworkflows',
+  '/login?next=//',
+])('%s is an ordinary address', (address) => expect(carriesContent(address)).toBe(false))
+
+it.each(['//other.example/s/a', '/\\other.example/templates/a?b', '//'])('%s is not an address of the app', (address) =>
+  expect(carriesContent(address)).toBe(false),
 )
