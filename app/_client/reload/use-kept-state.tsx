@@ -1,6 +1,7 @@
 'use client'
 import { createContext, type Dispatch, type ReactNode, type SetStateAction, useContext, useEffect, useRef, useState } from 'react'
 import { KeptValues } from './kept-values'
+import { mayHoldKey } from './may-hold-key'
 
 function openKeptValues(): KeptValues | undefined {
   if (typeof document === 'undefined') return undefined
@@ -70,3 +71,11 @@ export function useAnswerKey(name: string): string | undefined {
 
 /** The state of a form that several dialogs share. A reload keeps it only inside an `AnswerScope`. */
 export const useAnswer = <Value,>(name: string, initial: Value | (() => Value)) => useKeptState(useAnswerKey(name), initial)
+
+/** Like `useAnswer`, for a text that may contain URLs. It is not kept while one of them has a key. */
+export function useAnswerWithUrls(name: string, initial: string): [string, (text: string) => void] {
+  const key = useAnswerKey(name)
+  const [text, setText] = useState(() => restoreKept<string>(key) ?? initial)
+  useKeep(key, text === initial || mayHoldKey(text) ? undefined : text)
+  return [text, setText]
+}

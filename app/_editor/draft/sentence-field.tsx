@@ -1,5 +1,5 @@
 'use client'
-import { useAnswer } from '@/app/_client/reload/use-kept-state'
+import { useAnswerWithUrls } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import { looksLikeJob } from '@/engine/core'
@@ -19,7 +19,7 @@ export function SentenceField({
   className?: string
   onDraft: (source: DraftSource) => void
 }) {
-  const [text, setText] = useAnswer('sentence', first)
+  const [text, setText] = useAnswerWithUrls('sentence', first)
   const send = () => onDraft({ text: text.trim() || texts.example })
   return (
     <div

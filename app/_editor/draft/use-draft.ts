@@ -1,6 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { mayHoldKey } from '@/app/_client/reload/may-hold-key'
 import { restoreKept, useKeep } from '@/app/_client/reload/use-kept-state'
 import type { DraftResponse } from '@/app/_schemas'
 import { type Answers, type DraftedSource, looksLikeJob, sampleKeysOf } from '@/engine/core'
@@ -44,10 +45,10 @@ export function useDraft(initialSource: DraftSource) {
     return () => controller.abort()
   }, [request])
   const { source, answers, confirmations, before } = request
-  // A job may contain keys, so it is never stored, and the browser asks before it discards the job’s answers.
-  const isJob = source.fileName !== undefined || looksLikeJob(source.text)
-  useKeep(DRAFT_KEY, isJob ? undefined : { source, answers, confirmations })
-  const hasUnkeptAnswers = isJob && before !== undefined
+  // A job may contain keys, so it is never stored, and neither is a sentence with a key. The browser asks before it discards their answers.
+  const isPrivate = source.fileName !== undefined || looksLikeJob(source.text) || mayHoldKey(source.text)
+  useKeep(DRAFT_KEY, isPrivate ? undefined : { source, answers, confirmations })
+  const hasUnkeptAnswers = isPrivate && before !== undefined
   useEffect(() => {
     if (!hasUnkeptAnswers) return
     const ask = (event: BeforeUnloadEvent) => event.preventDefault()

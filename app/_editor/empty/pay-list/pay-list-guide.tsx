@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
-import { AnswerScope, useAnswer } from '@/app/_client/reload/use-kept-state'
+import { AnswerScope, useAnswer, useAnswerWithUrls } from '@/app/_client/reload/use-kept-state'
 import { useQuery } from '@/app/_client/use-query'
 import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
@@ -83,7 +83,7 @@ function Questions({ template, loaded, blockedReason, onClose }: QuestionsProps)
   const [safe] = useState(() => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0)
   const [asset, setAsset] = useAnswer<PaidAsset>('asset', 'token')
   const [typedAllowance, setAllowance] = useAnswer<string | undefined>('allowance', undefined)
-  const [tellUrl, setTellUrl] = useAnswer('tell', '')
+  const [tellUrl, setTellUrl] = useAnswerWithUrls('tell', '')
   const graph = useMemo(() => drawPayments(template, asset, safe), [template, asset, safe])
   const found = useMemo(() => (hasBricks ? findLists(graph, catalogue)[0] : undefined), [hasBricks, graph, catalogue])
   if (!found) return <SkeletonRows rows={3} />
