@@ -1,12 +1,16 @@
 import { readSettings } from '@/bricks/kit'
-import { type BundleStep, type Catalogue, findBrick, type Graph, graphNodeSchema, type Wire, wireName } from '@/engine/core'
+import { type BundleStep, type Catalogue, findBrick, type Graph, graphNodeSchema, type PortRef, type Wire, wireName } from '@/engine/core'
 
 /** Names the value that a condition tests, as a run’s reason does: “if it is above 50” becomes “if rainfall_mm is above 50”. */
 export function withSubject({ phrase, inputs }: { phrase: string; inputs: readonly Wire[] }, graph: Graph, catalogue: Catalogue): string {
   const tested = inputs.find(({ to }) => to.port === 'left' || to.port === 'value')
-  const name = tested && wireName(tested.from, stepsLeadingTo(tested.from.node, graph, catalogue), catalogue)
+  const name = tested && valueNameOf(tested.from, graph, catalogue)
   return name ? phrase.replace(/^(\w+) it\b/, (_, conjunction) => `${conjunction} ${name}`) : phrase
 }
+
+/** Returns what a run calls the value of an output, such as “rainfall_mm”. */
+export const valueNameOf = (output: PortRef, graph: Graph, catalogue: Catalogue): string | undefined =>
+  wireName(output, stepsLeadingTo(output.node, graph, catalogue), catalogue)
 
 /** Returns a brick, after the bricks whose value it may pass on. The graph may be incomplete, so it has no plan to take them from. */
 function stepsLeadingTo(last: string, { nodes, wires }: Graph, catalogue: Catalogue): BundleStep[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { SET_PRICE, withCondition, withPrice } from './builder.fixture'
+import { SET_PRICE, withCondition, withField, withPrice } from './builder.fixture'
 
 const WRITE = 'contract-write'
 const withWrite = (config = SET_PRICE) => withCondition().add(WRITE, config)
@@ -23,8 +23,10 @@ it('keeps the wires while a signature is being typed, invalid or empty', () => {
 })
 
 it.each([
-  ['setRain(uint256 mm)', ['auto-agree.value > contract-write.mm']],
-  ['report(string city, int256 mm)', ['auto-agree.value > contract-write.mm']],
+  ['update(uint256 newPrice)', ['auto-agree.value > contract-write.newPrice']],
+  ['report(string city, int256 _price)', ['auto-agree.value > contract-write._price']],
+  ['pay(uint256 x)', []],
+  ['setRain(uint256 mm)', []],
   ['update(uint256 low, uint256 high)', []],
   ['settle(uint256 gameId)', []],
   ['pay(uint256 value)', []],
@@ -42,4 +44,14 @@ it('wires a call that was added unfinished once its function is chosen', () => {
     expect(valuesOf(builder.set(WRITE, 'signature', SET_PRICE.signature))).toEqual(['auto-agree.value > contract-write.price'])
     expect(builder.errors()).toEqual([])
   }
+})
+
+it.each([
+  ['setTemperature(int256 tempMax)', 1],
+  ['setTemperature(int256 temp)', 1],
+  ['setTemperature(int256 tempMin)', 0],
+  ['setWind(uint256 speed)', 0],
+])('wires the tested field temp_max to %s only if the parameter is named after it', (signature, count) => {
+  const builder = withField().set('json-select', 'path', '$.temp_max').add('condition', { right: '30' }).add(WRITE)
+  expect(valuesOf(builder.set(WRITE, 'signature', signature))).toHaveLength(count)
 })

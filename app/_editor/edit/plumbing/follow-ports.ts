@@ -1,12 +1,22 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
 import { type Brick, mayAutoWire } from '@/bricks/kit'
-import { explainPortMismatch, type Graph, type GraphNode, inputValues, type NodeView, type PortRef, typeOf } from '@/engine/core'
+import {
+  explainPortMismatch,
+  type Graph,
+  type GraphNode,
+  inputValues,
+  isCallOrMessageBrick,
+  type NodeView,
+  type PortRef,
+  typeOf,
+} from '@/engine/core'
 import { withoutExamplePorts } from '../../catalogue/fixed-ports'
 import { plumbingTexts as texts } from '../../texts/plumbing'
 import { type GraphContext, testedWireOf } from '../add-after'
 import { setInputValue } from '../config'
 import { looseEndFor } from '../join-flow'
 import { connect, removeWires } from '../nodes'
+import { namesValue } from './names-value'
 import { brickOf, labelOf, nodeAt, type Plumbed, type PlumbingContext } from './step'
 
 /** A parameter with such a name takes a time, although its type also accepts a number. */
@@ -14,8 +24,8 @@ const TIME_NAME = /[tT]ime|[dD]eadline|[eE]xpir|(?:At|_at)$/
 
 /**
  * Makes the wires follow a change of settings. An input that is gone loses its wire and its typed value. A renamed input keeps its wire,
- * and a call’s only number gets the value that its condition tests, or that the workflow ends in. A wire from an output that is gone stays
- * as an error, because it may be all that holds a write back.
+ * and a write’s only number gets the value that its condition tests, or that the workflow ends in. A call’s parameter gets either only if
+ * it is named after that value. A wire from an output that is gone stays as an error, because it may be all that holds a write back.
  */
 export function followPorts(edited: Graph, context: PlumbingContext): Plumbed {
   return edited.nodes.reduce<Plumbed>(
@@ -71,8 +81,12 @@ function rewire(graph: Graph, node: GraphNode, old: GraphNode, context: Plumbing
         : undefined,
     },
   ]
+  // A call can mean anything by a number, so a type that fits is no reason to pass one.
+  const isCall = brick.kind === 'settle' && isCallOrMessageBrick(brick)
+  const suits = (from: PortRef, port: string) =>
+    fits(views, from, { node: node.id, port }) && (!isCall || namesValue(port, from, graph, catalogue))
   const [offer] = offers.flatMap(({ port, from }) =>
-    port !== undefined && from && gained.includes(port) && fits(views, from, { node: node.id, port }) ? [{ from, port }] : [],
+    port !== undefined && from && gained.includes(port) && suits(from, port) ? [{ from, port }] : [],
   )
 
   const label = labelOf(graph, node.id, catalogue)
