@@ -9,6 +9,7 @@ export const PASS = 'pass'
 export interface BrickDecisions {
   hasValidSettings: boolean
   inputs: Readonly<Record<string, InputPort>>
+  outputs: OutputTypes
   /** Set if the brick decides by failing, as Bound does. */
   failsInstead: boolean
   /** Returns the branch that the brick must take for an output to have a value, or undefined if the output has one whenever the brick runs. */
@@ -46,7 +47,7 @@ function readDecisions(brick: Brick, settings: GraphNode['config']): BrickDecisi
     const type = Object.hasOwn(outputs, output) ? outputs[output] : undefined
     return type === 'signal' || (type === undefined && kind === 'flow') ? output : undefined
   }
-  return { hasValidSettings: parsed.success, inputs, failsInstead, branchOf }
+  return { hasValidSettings: parsed.success, inputs, outputs, failsInstead, branchOf }
 }
 
 function portsOf(brick: Brick, config: unknown): { inputs: Record<string, InputPort>; outputs: OutputTypes } {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { MESSAGE, PRICE, SET_PRICE, withCondition, withPrice } from './plumbing/builder.fixture'
+import { MESSAGE, PAYOUT, PRICE, SET_PRICE, withCondition, withPrice } from './plumbing/builder.fixture'
 
 it('continues the only loose end if nothing is selected', () => {
   expect(withCondition().select().add('feed-write').sourceOf('feed-write.run')).toBe('condition.true')
@@ -23,4 +23,35 @@ it('puts a Condition before the selected write', () => {
 it('lets a Condition start the selected write that is not wired yet', () => {
   const builder = withPrice().add('contract-write').add('condition')
   expect(['condition.left', 'contract-write.run'].map(builder.sourceOf)).toEqual(['auto-agree.value', 'condition.true'])
+})
+
+it('puts a second Condition, or Dedupe, before a call that takes no value', () => {
+  const builder = withCondition().add('contract-write', PAYOUT).add('condition', { right: '5' })
+  expect(['condition-2.left', 'condition-2.run', 'contract-write.run'].map(builder.sourceOf)).toEqual([
+    'auto-agree.value',
+    'condition.true',
+    'condition-2.true',
+  ])
+  expect(withCondition().add('contract-write', PAYOUT).add('dedupe').sourceOf('contract-write.run')).toBe('dedupe.pass')
+})
+
+it('puts a Condition before the Only once of a call that takes no value', () => {
+  const builder = withPrice().add('contract-write', PAYOUT).answer('contract-write', 'once').add('condition', { right: '5' })
+  expect(['condition.left', 'once.run', 'contract-write.run'].map(builder.sourceOf)).toEqual([
+    'auto-agree.value',
+    'condition.true',
+    'once.pass',
+  ])
+  expect(builder.errors()).toEqual([])
+})
+
+it('puts a write beside the selected call, because it cannot wait for that', () => {
+  const builder = withCondition().add('contract-write', PAYOUT).add('feed-write')
+  expect(['feed-write.run', 'feed-write.value'].map(builder.sourceOf)).toEqual(['condition.true', 'auto-agree.value'])
+})
+
+it('does not give a new call the Only once of the message beside it', () => {
+  const builder = withCondition().add('notify', MESSAGE).answer('notify', 'once').add('contract-write', PAYOUT)
+  expect(builder.sourceOf('contract-write.run')).toBe('condition.true')
+  expect(builder.state().compiled.answers?.get('contract-write')?.isOpen).toBe(true)
 })

@@ -1,27 +1,38 @@
 import { autoWirePortsOf, hasKind } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
-import { findBrick, type GraphNode } from '@/engine/core'
-import { connectAfter, type GraphContext, testedWireOf, type WireOrigin } from './add-after'
+import { findBrick, type GraphNode, type PortRef, type Wire } from '@/engine/core'
+import { decisionsOf } from '../conditions/brick-decisions'
+import { connectAfter, type GraphContext, startOf, testedWireOf, type WireOrigin } from './add-after'
 import { placeWired } from './layout/place-next'
 import { connect, type Edit, moveNodes } from './nodes'
 import { spliceExistingNode, splicePortsOfNode } from './splice'
 
+/** An edit that adds a brick, and the brick that it now follows. */
+type Joined = Edit & { after?: string }
+
 /**
  * Wires a brick that was added from the palette, and places it accordingly. It follows the selected brick, or with no selection the
- * workflow’s only loose end. A write or a message ends the flow, so a brick that tests or changes its value goes before it, and another
- * write or message goes beside one that has no outputs. `after` is the brick that it now follows.
+ * workflow’s only loose end. A write or a message ends the flow, so a brick that decides on it or changes its value goes before it, and
+ * another write or message goes beside it. Only a message can wait for the result of a call.
  */
-export function joinFlow(context: GraphContext, id: string, selected: string | undefined): Edit & { after?: string } {
+export function joinFlow(context: GraphContext, id: string, selected: string | undefined): Joined {
   const { graph } = context
   const brick = brickAt(context, id)
   const anchor = brick && (selected ?? looseEndFor(context, id, brick))
   if (!brick || anchor === undefined) return { graph }
-  const isAtEnd = isOutput(brickAt(context, anchor))
-  const spliced = isAtEnd && !isOutput(brick) ? spliceBefore(context, id, anchor) : undefined
-  if (spliced) return spliced
-  const isWaiting = isAtEnd && !isOutput(brick) && !graph.wires.some(({ to }) => to.node === anchor)
-  if (isWaiting) return joinBeforeUnwired(context, id, brick, anchor)
-  const origin = (isAtEnd && isOutput(brick) ? siblingOrigin(context, anchor) : undefined) ?? { node: anchor }
+  const follow = (origin: WireOrigin = { node: anchor }) => joinAfter(context, id, brick, origin)
+  if (!isOutput(brickAt(context, anchor))) return follow()
+  if (isOutput(brick)) {
+    const waitsForResult = brick.kind === 'effect' && Object.keys(context.views[anchor]?.outputs ?? {}).length > 0
+    const origin = waitsForResult ? { node: anchor } : siblingOrigin(context, anchor)
+    return origin ? follow(origin) : { graph }
+  }
+  if (!graph.wires.some(({ to }) => to.node === anchor)) return joinBeforeUnwired(context, id, brick, anchor)
+  return spliceBefore(context, id, anchor) ?? joinBeforeStarted(context, id, brick, anchor) ?? follow()
+}
+
+function joinAfter(context: GraphContext, id: string, brick: Brick, origin: WireOrigin): Joined {
+  const { graph } = context
   const wired = connectAfter(context, origin, brick, id)
   if (wired === graph) return { graph }
   const place = placeWired({ ...context, graph: wired }, origin.node, id, brick)
@@ -49,27 +60,55 @@ export function looseEndFor(context: GraphContext, id: string, brick: Brick): st
   return isOutput(brick) && brickAt(context, only.id)?.kind === 'trigger' ? undefined : only.id
 }
 
-function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end: string): (Edit & { after: string }) | undefined {
+function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end: string): Joined | undefined {
   const wire = testedWireOf(graph, views, end)
   const through = wire && splicePortsOfNode(graph, id, wire, views, catalogue)
   return through && { ...spliceExistingNode(graph, id, wire, through), after: wire.from.node }
 }
 
 /** A write that is not wired yet has no wire to splice into. The new brick continues the flow instead, and its signal starts the write. */
-function joinBeforeUnwired(context: GraphContext, id: string, brick: Brick, end: string): Edit & { after?: string } {
+function joinBeforeUnwired(context: GraphContext, id: string, brick: Brick, end: string): Joined {
   const joined = joinFlow(context, id, undefined)
-  const { gate } = autoWirePortsOf(brick, typeof brick.outputs === 'function' ? {} : brick.outputs)
   if (joined.after === undefined) return joined
-  const canStart = gate !== undefined && context.views[end]?.inputs.run !== undefined
-  const wired = canStart ? connect(joined.graph, { node: id, port: gate }, { node: end, port: 'run' }).graph : joined.graph
+  const control = controlWireOf(context, id, brick, end)
+  const wired = control ? connect(joined.graph, control.from, control.to).graph : joined.graph
   return { ...joined, graph: moveNodes(wired, new Map([[end, placeWired({ ...context, graph: wired }, id, end, brick)]])).graph }
 }
 
-/** Returns where a brick without outputs gets its condition from, or else its value. */
+/**
+ * A write that only a signal starts, such as `payout()`, has no value to splice into either. A deciding brick follows that signal, or the
+ * flow if the signal is the trigger’s, and adds its condition to the write.
+ */
+function joinBeforeStarted(context: GraphContext, id: string, brick: Brick, end: string): Joined | undefined {
+  const pendingWire = controlWireOf(context, id, brick, end)
+  if (!pendingWire || testedWireOf(context.graph, context.views, end)) return undefined
+  const condition = conditionOf(context, end)
+  const joined = condition ? joinAfter(context, id, brick, condition) : joinFlow(context, id, undefined)
+  return { ...joined, pendingWire }
+}
+
+/** Returns the wire by which a new brick decides whether `end` runs, if it is a brick that decides. */
+function controlWireOf({ graph, views }: GraphContext, id: string, brick: Brick, end: string): Wire | undefined {
+  const node = graph.nodes.find((one) => one.id === id)
+  const { gate } = autoWirePortsOf(brick, decisionsOf(brick, node?.config ?? {}).outputs)
+  const canStart = gate !== undefined && views[end]?.inputs.run !== undefined
+  return canStart ? { from: { node: id, port: gate }, to: { node: end, port: 'run' } } : undefined
+}
+
+/** Returns the signal that a brick waits for, unless that is the trigger’s. An Only once counts for that brick alone, so it is passed over. */
+function conditionOf(context: GraphContext, id: string): PortRef | undefined {
+  const signal = signalInto(context, id)
+  const isOnlyOnce = signal && brickAt(context, signal.node)?.state?.writesOnce
+  const condition = isOnlyOnce ? signalInto(context, signal.node) : signal
+  return condition && brickAt(context, condition.node)?.kind !== 'trigger' ? condition : undefined
+}
+
+const signalInto = ({ graph }: GraphContext, id: string): PortRef | undefined =>
+  graph.wires.find(({ to }) => to.node === id && to.port === 'run')?.from
+
+/** Returns where a write or message gets its condition from, or else its value or its start. */
 function siblingOrigin(context: GraphContext, end: string): WireOrigin | undefined {
-  const { graph, views } = context
-  if (Object.keys(views[end]?.outputs ?? {}).length > 0) return undefined
-  const signal = graph.wires.find(({ to }) => to.node === end && to.port === 'run')?.from
-  const isConditional = signal && brickAt(context, signal.node)?.kind !== 'trigger'
-  return isConditional ? signal : (testedWireOf(graph, views, end)?.from ?? signal)
+  const { graph, views, catalogue } = context
+  const start = signalInto(context, end) && startOf(graph, catalogue)
+  return conditionOf(context, end) ?? testedWireOf(graph, views, end)?.from ?? start
 }

@@ -1,7 +1,9 @@
 import { bricks } from '@/bricks'
 import { compile, type Graph, type GraphNode, newestBrick, type PortRef } from '@/engine/core'
 import { addWired, drawWire } from '../../conditions/draw-wire'
+import { type Choice, setFrequency } from '../../frequency/set-frequency'
 import { createEditorStore, type EditorStore } from '../../state/store'
+import { duplicateNodes } from '../clipboard'
 import { setNamed } from '../config'
 import { joinFlow } from '../join-flow'
 import { freePosition } from '../layout/place-next'
@@ -48,6 +50,17 @@ export function builderOf(graph?: Graph, store: EditorStore = createEditorStore(
       state().commit(removeNodes(present(), new Set([id])))
       return builder
     },
+    duplicate(...ids: string[]) {
+      state().add(duplicateNodes(present(), new Set(ids)))
+      return builder
+    },
+    /** Answers how often a call or message happens. */
+    answer(id: string, choice: Choice) {
+      const answered = setFrequency(present(), state().catalogue, id, choice)
+      if (!answered) throw new Error(`${id} cannot be set to ${choice}.`)
+      state().commit({ graph: answered })
+      return builder
+    },
     /** Types into a field without leaving it. */
     type(id: string, setting: string, value: string) {
       state().configure(setNamed(present(), id, setting, value), `config:${id}:${setting}`)
@@ -71,6 +84,7 @@ export function builderOf(graph?: Graph, store: EditorStore = createEditorStore(
 
 export const PRICE = { pair: 'ETH/USD', demo: true }
 export const SET_PRICE = { signature: 'setPrice(uint256 price)' }
+export const PAYOUT = { signature: 'payout()' }
 export const MESSAGE = { url: 'https://alerts.example.com/hook' }
 
 export const withPrice = () => builderOf().add('price-oracle', PRICE)
