@@ -31,8 +31,9 @@ export function describeBrick(graph: Graph, catalogue: Catalogue, id: string): s
 export function describeCondition(graph: Graph, catalogue: Catalogue, { node: id, branch }: LostCondition): string {
   const { node, brick } = brickAt(graph, catalogue, id) ?? {}
   const parsed = brick?.config.safeParse(node?.config)
-  // Only the subtitle of a flow brick says what it tests.
-  const detail = parsed?.success && brick?.kind === 'flow' ? brick.editor?.subtitle?.(parsed.data) : undefined
+  // The subtitles of other bricks do not say what they test.
+  const hasTellingSubtitle = brick?.kind === 'flow' || brick?.state?.writesOnce
+  const detail = parsed?.success && hasTellingSubtitle ? brick.editor?.subtitle?.(parsed.data) : undefined
   return texts.condition(
     describeBrick(graph, catalogue, id),
     branch === undefined || branch === PASS ? undefined : portLabel(branch),

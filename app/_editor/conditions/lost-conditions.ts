@@ -66,7 +66,7 @@ function writesOf(graph: Graph, catalogue: Catalogue): Map<string, GuardedWrite>
 function lostConditions(before: GuardedWrite, after: GuardedWrite): LostCondition[] {
   const writesNow = (clause: Clause) => canHold(clause) && !after.stops.some(({ requirement }) => isMetBy(requirement, clause))
   const decisions = after.requirement.filter(writesNow).flatMap((clause) => {
-    const unchanged = new Map([...clause].filter(([, { node }]) => !hasLostOperand(node, before.conditions, after.conditions)))
+    const unchanged = new Map([...clause].filter(([, { node }]) => !isLoosened(node, before.conditions, after.conditions)))
     return fewestMissing(before.requirement, unchanged)
   })
   const stops = before.stops.filter(({ requirement }) => allOf([requirement, after.requirement]).some(writesNow))
@@ -80,10 +80,18 @@ function fewestMissing(requirement: Requirement, clause: Clause): Decision[] {
   return missing.toSorted((a, b) => a.length - b.length)[0] ?? []
 }
 
-/** Whether a brick has lost the wire of an input that a setting stands in for. It then still runs, and compares with something else. */
-function hasLostOperand(id: string, before: RunConditions, after: RunConditions): boolean {
+/** Whether a brick that still decides on a write no longer decides the same thing. */
+function isLoosened(id: string, before: RunConditions, after: RunConditions): boolean {
   const [old, now] = [before.bricks.get(id), after.bricks.get(id)]
   if (!old || !now) return false
+  return hasLostOperand(old, now) || (isRearmed(now) && !isRearmed(old))
+}
+
+/** Whether a brick such as Only once lets a write through again after its condition was false. */
+const isRearmed = ({ brick, node }: ConditionedBrick): boolean => brick.state?.rearmedState?.(node.config) !== undefined
+
+/** Whether a brick has lost the wire of an input that a setting stands in for. It then still runs, and compares with something else. */
+function hasLostOperand(old: ConditionedBrick, now: ConditionedBrick): boolean {
   const { inputs } = decisionsOf(now.brick, now.node.config)
   return old.wiredInputs.some((port) => inputs[port]?.setting !== undefined && !now.wiredInputs.includes(port))
 }

@@ -1,4 +1,4 @@
-import { type Catalogue, findBrick, type Graph, type GraphNode, isCallOrMessageBrick } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, isCallOrMessageBrick } from '@/engine/core'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
 import type { Edit } from '../edit/nodes'
 
@@ -10,11 +10,12 @@ export function withUnanswered(graph: Graph, ids: readonly string[]): Graph {
 }
 
 /**
- * Opens the question for a call or message that an edit adds by itself, and closes it for bricks that are gone. A draft, a template or
- * a pasted group selects more or less than that one brick, and its graph already says how often its calls happen.
+ * Opens the question for each call or message that an edit adds and selects, and closes it for bricks that are gone. A copy is asked too,
+ * because it may have left its Only once behind. A whole workflow that is put on an empty canvas already says how often its calls happen.
  */
 export function trackUnanswered(before: Graph, { graph, selection = [] }: Edit, catalogue: Catalogue): Graph {
-  const isAdded = (id: string) => selection.length === 1 && selection[0] === id && !before.nodes.some((node) => node.id === id)
+  const isOpened = before.nodes.length === 0 && selection.length > 1
+  const isAdded = (id: string) => !isOpened && selection.includes(id) && !expandGraph(before).graph.nodes.some((node) => node.id === id)
   const isTracked = ({ id }: GraphNode) => graph.meta.unanswered?.includes(id) || isAdded(id)
   function mayBeAsked(node: GraphNode): boolean {
     const brick = findBrick(catalogue, node.brick, node.version)
