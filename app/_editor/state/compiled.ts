@@ -9,6 +9,7 @@ import {
   type NodeView,
 } from '@/engine/core'
 import { withoutExamplePorts } from '../catalogue/fixed-ports'
+import { findImpossibleWrites } from '../conditions/impossible-writes'
 import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
 import { type Answers, answersOf, openQuestionsOf, withAnswerRows } from '../frequency/answers'
 import { listProblems, type Problem } from './problems'
@@ -43,7 +44,10 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   }
   const ready = readyPartOf(graph, catalogue, result)
   const answers = answersOf(graph, catalogue)
-  const problems = listProblems(graph, catalogue, result.diagnostics, openQuestionsOf(answers))
+  const problems = listProblems(graph, catalogue, result.diagnostics, [
+    ...findImpossibleWrites(graph, catalogue),
+    ...openQuestionsOf(answers),
+  ])
   return withProblems({ result, ready, views: withAnswerRows(views, answers), answers }, problems)
 }
 

@@ -11,6 +11,8 @@ function listOf(names: readonly string[]): string {
 export const conditionTexts = {
   condition: (brick: string, branch: string | undefined, detail: string | undefined) =>
     `${branch === undefined ? '' : `“${branch}” of `}${brick}${detail ? ` (${detail})` : ''}`,
+  neverRuns: (one: string, other: string) =>
+    `This brick never runs, because it needs both ${one} and ${other}. Take its value and its signal from the same branch.`,
   weakened: {
     title: (writes: readonly string[]) => `${listOf(writes)} lost a condition`,
     text: (writeCount: number, conditions: readonly string[]) =>
