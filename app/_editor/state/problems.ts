@@ -1,4 +1,4 @@
-import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, pathIn, valueAt } from '@/engine/core'
+import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, newestBrick, pathIn, valueAt } from '@/engine/core'
 import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { withoutRepeatedDemands } from '../edit/plumbing/demands'
 import { inFormWords } from './problem-words'
@@ -20,7 +20,6 @@ const UNFINISHED_CODES = new Set([
   'unreachable',
   'unwired_input',
   'setting_missing',
-  'example_default',
   'settle_unagreed',
   'state_unagreed',
   'decimals_unset',
@@ -33,7 +32,10 @@ const UNFINISHED_CODES = new Set([
 const UNUSED_CODES = new Set(['unused_result', 'unused_decision'])
 
 /** Classifies a finding. An error at a setting is wrong only if the user has entered something there. */
-export function kindOf({ code, severity, path }: Diagnostic, node: GraphNode | undefined): ProblemKind {
+function kindOf({ code, severity, path, inside }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): ProblemKind {
+  // An earlier version of a brick belongs to a finished workflow, which may rely on the example.
+  const isNewest = node !== undefined && !inside && newestBrick(catalogue, node.brick)?.version === node.version
+  if (code === 'example_default' && isNewest) return 'unfinished'
   if (UNFINISHED_CODES.has(code)) return 'unfinished'
   if (severity === 'warning') return 'warning'
   return node && path !== undefined && isEmptySetting(node, path) ? 'unfinished' : 'wrong'
@@ -45,20 +47,20 @@ function isEmptySetting({ config }: GraphNode, path: string): boolean {
 }
 
 /**
- * Returns the problems of a graph in the order of its flow, each cause once. `editorSteps` are steps that the compiler does not know. Each
- * comes after the other problems of its brick.
+ * Returns the problems of a graph in the order of its flow, each cause once. `editorProblems` are those that the compiler does not know.
+ * Each comes after the other problems of its brick.
  */
 export function listProblems(
   graph: Graph,
   catalogue: Catalogue,
   diagnostics: readonly Diagnostic[],
-  editorSteps: readonly Problem[] = [],
+  editorProblems: readonly Problem[] = [],
 ): Problem[] {
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]))
   const nodeOf = ({ node }: Diagnostic) => (node === undefined ? undefined : nodes.get(node))
   const classified = diagnostics
     .filter((one) => !isAtExamplePort(one, nodeOf(one), catalogue))
-    .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
+    .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic), catalogue) }))
   const causes = withoutRepeatedDemands(graph, withoutConsequences(classified, graph)).map((problem) =>
     inFormWords(problem, nodeOf(problem), catalogue),
   )
@@ -68,7 +70,7 @@ export function listProblems(
     return code === 'no_settle' ? order.size : -1
   }
   const withinBrick = causes.toSorted((a, b) => rankInBrick(a) - rankInBrick(b))
-  return [...withinBrick, ...editorSteps].toSorted((a, b) => positionOf(a) - positionOf(b))
+  return [...withinBrick, ...editorProblems].toSorted((a, b) => positionOf(a) - positionOf(b))
 }
 
 /** Whether a finding asks for a wire at an input that the card does not show, because only an example has it. */

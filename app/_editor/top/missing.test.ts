@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { catalogueOf, emptyGraph, type Graph } from '@/engine/core'
+import { deployDisabledReason } from '../commands/workflow'
 import { addNode } from '../edit/nodes'
+import { withPrice } from '../edit/plumbing/builder.fixture'
 import { answerGuide, guideChoices, guideStep } from '../empty/guide'
 import { compileGraph } from '../state/compiled'
 import { deployBlockers } from './missing'
@@ -27,6 +29,21 @@ describe('what is missing for a deployment', () => {
   it('asks for no write to a chain where somebody is told', () => {
     const { graph } = addNode(emptyGraph(), { id: 'notify', version: 1 }, { x: 0, y: 0 })
     expect(missing(graph)).not.toContain('no_settle')
+  })
+
+  it('names the thresholds of a new Hysteresis, although the compiler would take their examples', () => {
+    const builder = withPrice().add('hysteresis').add('feed-write')
+    const refusal = () => deployDisabledReason({ graph: builder.graph(), state: builder.state() })
+    expect([builder.errors(), missing(builder.graph())]).toEqual([[], ['example_default', 'example_default']])
+    expect(refusal()).toContain('“On at”')
+    builder.set('hysteresis', 'upper', '3000').set('hysteresis', 'lower', '2900')
+    expect(refusal()).toBeUndefined()
+  })
+
+  it('leaves the example of an earlier version alone', () => {
+    const { graph } = addNode(emptyGraph(), { id: 'notify', version: 2 }, { x: 0, y: 0 })
+    expect(compileGraph(graph, catalogue).problems).toContainEqual(expect.objectContaining({ code: 'example_default', kind: 'warning' }))
+    expect(missing(graph)).not.toContain('example_default')
   })
 
   it('lists the steps in the order of the flow', () => {
