@@ -200,3 +200,25 @@ test('an upgrade from version 1 to version 2 keeps the state', async () => {
   await job.rain(61)
   expect([await job.paid(), (await job.runs()).at(-1)]).toMatchObject([[60], { version: 2, status: 'skipped' }])
 })
+
+test('an upgrade from “only once” to “each time” calls again only after a false condition', async () => {
+  const job = await deploy({ once: ['once'], pay: call }, BEHIND_ONCE, { isWorking: true })
+  await job.start(60)
+  await job.settle()
+  await job.upgrade({ ...rainGraph({ once: ['once', { rearm: true }], pay: call }, BEHIND_ONCE), name: 'A feed' })
+  await job.rain(61, 10, 70, 71)
+  await job.settle()
+  expect(await job.paid()).toEqual([60, 70])
+})
+
+test('a failed call is made once beside a feed that waits for its own writes', async () => {
+  const filtered: Nodes = { ...feed, fresh: ['dedupe'], once: ['once', { rearm: true }], pay: call }
+  const job = await deploy(filtered, `${BEHIND_ONCE} agree.value>fresh.value fresh.value>out.value`)
+  await job.rain(60, 61, 61)
+  await job.settle()
+  await job.fix()
+  await job.after(job.paid).toEqual([60])
+  await job.rain(62, 10, 70, 71)
+  await job.settle()
+  expect([await job.paid(), await job.shows(), await openItems(job)]).toEqual([[60, 70], [60, 61, 62, 10, 70, 71], []])
+})
