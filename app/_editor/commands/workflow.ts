@@ -1,7 +1,7 @@
 import { explainNoBacktest } from '@/engine/core'
 import { graphFile } from '../../_client/graph-file'
 import { loadCode } from '../../_ui/load-code'
-import { askBeforeDeploy } from '../frequency/open-question'
+import { askBeforeDeploy } from '../frequency/ask-before-deploy'
 import { editorTexts } from '../texts'
 import { deployBlockers } from '../top/missing'
 import { type CommandContext, defineCommand } from './define-command'

@@ -1,6 +1,6 @@
 import { toast } from '@/app/_ui/overlays/toast'
 import { backtestDisabledReason, deployDisabledReason } from '../commands/workflow'
-import { askBeforeDeploy } from '../frequency/open-question'
+import { askBeforeDeploy } from '../frequency/ask-before-deploy'
 import type { EditorStore } from '../state/store'
 
 const texts = {

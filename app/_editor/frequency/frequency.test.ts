@@ -11,7 +11,7 @@ import { usedPorts } from '../edit/used-ports'
 import { compileGraph } from '../state/compiled'
 import { loadCompiler } from '../state/lazy-compiler'
 import { makeStore } from '../state/make-store'
-import { askBeforeDeploy } from './open-question'
+import { askBeforeDeploy } from './ask-before-deploy'
 import { type Choice, setFrequency } from './set-frequency'
 
 beforeAll(loadCompiler)

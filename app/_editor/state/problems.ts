@@ -1,5 +1,6 @@
 import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, newestBrick, pathIn, valueAt } from '@/engine/core'
 import { withoutExamplePorts } from '../catalogue/fixed-ports'
+import { AGREEMENT_CODES } from '../edit/plumbing/agreement-codes'
 import { withoutRepeatedDemands } from '../edit/plumbing/demands'
 import { inFormWords } from './problem-words'
 
@@ -20,8 +21,7 @@ const UNFINISHED_CODES = new Set([
   'unreachable',
   'unwired_input',
   'setting_missing',
-  'settle_unagreed',
-  'state_unagreed',
+  ...AGREEMENT_CODES,
   'decimals_unset',
   'answer_missing',
   'answer_without_request',

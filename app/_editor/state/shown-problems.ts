@@ -1,3 +1,4 @@
+import { AGREEMENT_CODES } from '../edit/plumbing/agreement-codes'
 import type { EditorState } from './editor-state'
 import type { Problem } from './problems'
 
@@ -26,5 +27,9 @@ export function shownProblems({
 export const mostUrgent = (problems: readonly Problem[]): Problem | undefined =>
   problems.find(({ kind }) => kind === 'wrong') ?? problems.find(({ kind }) => kind === 'unfinished') ?? problems[0]
 
-/** Counts the wrong entries and the warnings. A step that is still to do is not called a problem. */
-export const countProblems = (problems: readonly Problem[]): number => problems.filter(({ kind }) => kind !== 'unfinished').length
+/**
+ * Counts the wrong entries and the warnings. A step that is still to do is not called a problem. A missing agreement is, because the editor
+ * adds one while the user builds, so it was deleted or the workflow comes from elsewhere.
+ */
+export const countProblems = (problems: readonly Problem[]): number =>
+  problems.filter(({ kind, code }) => kind !== 'unfinished' || AGREEMENT_CODES.includes(code)).length

@@ -8,9 +8,9 @@ import { database } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
+import { findBrickNames } from '../queries/brick-names'
 import { deploymentUnknown } from '../queries/deployment-rows'
 import { findShortfalls } from '../safe-grants/shortfalls'
-import { findBrickNames } from './brick-names'
 
 const MAX_RUN_NUMBER = 2 ** 31 - 1
 /** A cursor holds a run’s number and a slot. It cannot hold a sign, so the slot is stored plus one. */

@@ -4,7 +4,7 @@ import type { BundleContent } from '@/engine/core'
 import { createLruCache, loadRunDigest, type SourceSample, samplesOf, sourceStatisticsOf, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
-import { findBrickNames } from './brick-names'
+import { findBrickNames } from '../queries/brick-names'
 import { labelSources } from './source-labels'
 
 export const MAX_RUNS = 100

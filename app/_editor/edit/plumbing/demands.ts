@@ -1,5 +1,6 @@
 import type { Diagnostic, Fix, Graph, PortRef } from '@/engine/core'
 import { samePort } from '../nodes'
+import { AGREEMENT_CODES } from './agreement-codes'
 
 /** An output on which the compiler demands an agreement, and the fix that adds it. */
 export interface Demand {
@@ -9,7 +10,7 @@ export interface Demand {
 
 /** Returns the demand that a diagnostic makes, if it asks for an agreement and knows where that belongs. */
 export function demandOf({ wires }: Graph, { code, fix }: Diagnostic): Demand | undefined {
-  if ((code !== 'settle_unagreed' && code !== 'state_unagreed') || fix?.kind !== 'insert') return undefined
+  if (!AGREEMENT_CODES.includes(code) || fix?.kind !== 'insert') return undefined
   const output = wires.find(({ to }) => samePort(to, fix.on.to))?.from
   return output && { output, fix }
 }

@@ -4,7 +4,7 @@ import { parseRunEvent, withBrickNames } from '@/engine/core'
 import { createLruCache, type StepAccount } from '@/engine/server'
 import { bundleFacts } from '../../bundles/bundles'
 import type { Database } from '../../database'
-import { findBrickNames } from '../../deployments/brick-names'
+import { findBrickNames } from '../brick-names'
 import { type RunFacts, resultOfRun } from './run-result'
 import { findTokenSymbols } from './token-symbols'
 
