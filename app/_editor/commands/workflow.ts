@@ -3,7 +3,6 @@ import { graphFile } from '../../_client/graph-file'
 import { loadCode } from '../../_ui/load-code'
 import { askBeforeDeploy } from '../frequency/ask-before-deploy'
 import { editorTexts } from '../texts'
-import { deployBlockers } from '../top/missing'
 import { type CommandContext, defineCommand } from './define-command'
 
 const texts = editorTexts.workflow
@@ -27,9 +26,9 @@ export function dryRunDisabledReason({ graph, state }: Pick<CommandContext, 'gra
 
 /** Why the workflow cannot be deployed, or undefined if it can. */
 export function deployDisabledReason(context: Pick<CommandContext, 'graph' | 'state'>): string | undefined {
-  const [first] = deployBlockers(context.state.compiled)
-  const unfinished = first?.code === 'no_settle' ? editorTexts.refusals.addWrite : first && editorTexts.refusals.finishFirst(first.message)
-  return incompleteReason(context) ?? unfinished
+  const missing = incompleteReason(context)
+  if (missing) return missing
+  return context.state.compiled.result.diagnostics.some(({ code }) => code === 'no_settle') ? editorTexts.refusals.addWrite : undefined
 }
 
 /** Why the workflow cannot be backtested, or undefined if it can. */

@@ -8,8 +8,8 @@ import { inFormWords } from './problem-words'
 export type ProblemKind = 'unfinished' | 'wrong' | 'warning'
 
 /**
- * A finding as the editor shows it, with a message in the words of the form. Its `severity` still says whether it stops the compiler: an
- * open choice can be `unfinished` and have the severity `warning`.
+ * A finding as the editor shows it, with a message in the words of the form. Its `severity` says whether it leaves the workflow incomplete:
+ * an open choice can be `unfinished` and have the severity `warning`.
  */
 export interface Problem extends Diagnostic {
   kind: ProblemKind
@@ -21,6 +21,7 @@ const UNFINISHED_CODES = new Set([
   'unreachable',
   'unwired_input',
   'setting_missing',
+  'example_default',
   ...AGREEMENT_CODES,
   'decimals_unset',
   'answer_missing',
@@ -32,10 +33,7 @@ const UNFINISHED_CODES = new Set([
 const UNUSED_CODES = new Set(['unused_result', 'unused_decision'])
 
 /** Classifies a finding. An error at a setting is wrong only if the user has entered something there. */
-function kindOf({ code, severity, path, inside }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): ProblemKind {
-  // An earlier version of a brick belongs to a finished workflow, which may rely on the example.
-  const isNewest = node !== undefined && !inside && newestBrick(catalogue, node.brick)?.version === node.version
-  if (code === 'example_default' && isNewest) return 'unfinished'
+function kindOf({ code, severity, path }: Diagnostic, node: GraphNode | undefined): ProblemKind {
   if (UNFINISHED_CODES.has(code)) return 'unfinished'
   if (severity === 'warning') return 'warning'
   return node && path !== undefined && isEmptySetting(node, path) ? 'unfinished' : 'wrong'
@@ -60,7 +58,8 @@ export function listProblems(
   const nodeOf = ({ node }: Diagnostic) => (node === undefined ? undefined : nodes.get(node))
   const classified = diagnostics
     .filter((one) => !isAtExamplePort(one, nodeOf(one), catalogue))
-    .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic), catalogue) }))
+    .map((one): Diagnostic => (usesExampleByOversight(one, nodeOf(one), catalogue) ? { ...one, severity: 'error' } : one))
+    .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
   const causes = withoutRepeatedDemands(graph, withoutConsequences(classified, graph)).map((problem) =>
     inFormWords(problem, nodeOf(problem), catalogue),
   )
@@ -72,6 +71,10 @@ export function listProblems(
   const withinBrick = causes.toSorted((a, b) => rankInBrick(a) - rankInBrick(b))
   return [...withinBrick, ...editorProblems].toSorted((a, b) => positionOf(a) - positionOf(b))
 }
+
+/** The compiler accepts some examples in place of a setting. Only an earlier version of a brick, in a finished workflow, may rely on that. */
+const usesExampleByOversight = ({ code, inside }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): boolean =>
+  code === 'example_default' && !inside && node !== undefined && newestBrick(catalogue, node.brick)?.version === node.version
 
 /** Whether a finding asks for a wire at an input that the card does not show, because only an example has it. */
 function isAtExamplePort({ code, port }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): boolean {

@@ -42,7 +42,7 @@ describe('what is missing for a deployment', () => {
 
   it('leaves the example of an earlier version alone', () => {
     const { graph } = addNode(emptyGraph(), { id: 'notify', version: 2 }, { x: 0, y: 0 })
-    expect(compileGraph(graph, catalogue).problems).toContainEqual(expect.objectContaining({ code: 'example_default', kind: 'warning' }))
+    expect(compileGraph(graph, catalogue).problems).toContainEqual(expect.objectContaining({ code: 'example_default', kind: 'unfinished' }))
     expect(missing(graph)).not.toContain('example_default')
   })
 
