@@ -1,4 +1,4 @@
-import type { Brick } from '@/bricks/kit'
+import type { Brick, InputPort } from '@/bricks/kit'
 import {
   bypass,
   type Catalogue,
@@ -63,14 +63,17 @@ function trace(canvasGraph: Graph, catalogue: Catalogue, prepare: (expanded: Gra
     if (!node || !brick) continue
     const { inputs } = decisionsOf(brick, node.config)
     const wires = [...(entering.get(id) ?? [])].map(([port, from]) => ({ port, input: inputs[port], requirement: ofOutput(from) }))
-    const needed = wires.filter(({ input }) => input?.absent !== 'omit').map(({ requirement }) => requirement)
+    const needed = wires.filter((wire) => !isJoined(wire)).map(({ requirement }) => requirement)
     // A brick that joins branches needs one of them. An input that it can do without altogether, such as a reset, asks for nothing.
-    const joined = wires.filter(({ input }) => input?.absent === 'omit')
+    const joined = wires.filter(isJoined)
     if (joined.some(({ input }) => !input?.optional)) needed.push(anyOf(joined.map(({ requirement }) => requirement)))
     bricks.set(id, { node, brick, requirement: allOf(needed), wiredInputs: wires.map(({ port }) => port) })
   }
   return { bricks, ofOutput }
 }
+
+/** A brick that runs without its signal, as Answer does, then only reports a failure. So that signal is still its condition. */
+const isJoined = ({ port, input }: { port: string; input: InputPort | undefined }): boolean => input?.absent === 'omit' && port !== 'run'
 
 const withoutFailingChecks = (requirement: Requirement): Requirement =>
   requirement.map((clause) => clauseOf([...clause.values()].filter(({ failsInstead }) => !failsInstead)))

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { MESSAGE, PAYOUT, PRICE, SET_PRICE, withCondition, withPrice } from './plumbing/builder.fixture'
+import { parseGraphText } from '@/engine/core'
+import { builderOf, MESSAGE, PAYOUT, PRICE, SET_PRICE, withCondition, withPrice } from './plumbing/builder.fixture'
 
 it('continues the only loose end if nothing is selected', () => {
   expect(withCondition().select().add('feed-write').sourceOf('feed-write.run')).toBe('condition.true')
@@ -54,4 +56,12 @@ it('does not give a new call the Only once of the message beside it', () => {
   const builder = withCondition().add('notify', MESSAGE).answer('notify', 'once').add('contract-write', PAYOUT)
   expect(builder.sourceOf('contract-write.run')).toBe('condition.true')
   expect(builder.state().compiled.answers?.get('contract-write')?.isOpen).toBe(true)
+})
+
+it('lets a Condition before an Answer test the response, and reports no lost condition', () => {
+  const { graph } = parseGraphText(readFileSync('public/templates/functions-request.json', 'utf8'))
+  const builder = builderOf(graph).select('answer').add('condition', { right: '5' })
+  expect(['condition.left', 'answer.run'].map(builder.sourceOf)).toEqual(['agree.value', 'condition.true'])
+  expect(builder.state().weakening).toBeUndefined()
+  expect(builder.remove('condition').state().weakening?.title).toBe('Answer lost a condition')
 })

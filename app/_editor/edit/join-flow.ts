@@ -60,8 +60,16 @@ export function looseEndFor(context: GraphContext, id: string, brick: Brick): st
   return isOutput(brick) && brickAt(context, only.id)?.kind === 'trigger' ? undefined : only.id
 }
 
-function spliceBefore({ graph, views, catalogue }: GraphContext, id: string, end: string): Joined | undefined {
-  const wire = testedWireOf(graph, views, end)
+/** Returns the wire with the value that a write is about. A computed value goes before one that the trigger hands on, such as a request. */
+function mainWireOf(context: GraphContext, end: string): Wire | undefined {
+  const { graph, views } = context
+  const computed = graph.wires.filter(({ from }) => brickAt(context, from.node)?.kind !== 'trigger')
+  return testedWireOf({ ...graph, wires: computed }, views, end) ?? testedWireOf(graph, views, end)
+}
+
+function spliceBefore(context: GraphContext, id: string, end: string): Joined | undefined {
+  const { graph, views, catalogue } = context
+  const wire = mainWireOf(context, end)
   const through = wire && splicePortsOfNode(graph, id, wire, views, catalogue)
   return through && { ...spliceExistingNode(graph, id, wire, through), after: wire.from.node }
 }
@@ -108,7 +116,6 @@ const signalInto = ({ graph }: GraphContext, id: string): PortRef | undefined =>
 
 /** Returns where a write or message gets its condition from, or else its value or its start. */
 function siblingOrigin(context: GraphContext, end: string): WireOrigin | undefined {
-  const { graph, views, catalogue } = context
-  const start = signalInto(context, end) && startOf(graph, catalogue)
-  return conditionOf(context, end) ?? testedWireOf(graph, views, end)?.from ?? start
+  const start = signalInto(context, end) && startOf(context.graph, context.catalogue)
+  return conditionOf(context, end) ?? mainWireOf(context, end)?.from ?? start
 }
