@@ -78,9 +78,11 @@ export function formFields(brick: Brick): FormField[] {
   const before = fieldCache.get(brick)
   if (before) return before
   const { origin, setting } = brick.editor?.document ?? {}
+  // A finished workflow may rely on an earlier version’s example, so its form shows that as the value.
+  const runsOnExamples = brick.replaced !== undefined && !brick.refusesExamples
   const isUrl = ({ name }: FormField) => origin === 'request' && name === setting
   const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick)))
-    .map(withExampleAsPlaceholder)
+    .map((field) => (runsOnExamples ? field : withExampleAsPlaceholder(field)))
     .toSorted((a, b) => Number(isUrl(b)) - Number(isUrl(a)))
   fieldCache.set(brick, fields)
   return fields

@@ -10,6 +10,7 @@ async function itemOf({ key = null, code = null, isShort = false, newest = [] })
   const call = { ...row, key: 'r/0', bundleText: null, code }
   stubDatabase({
     deployment: { count: async () => 1 },
+    drawing: { findUnique: async () => null },
     openItem: { findMany: async () => [row], count: async () => 1, aggregate: async () => ({ _count: 1, _max: {} }) },
     $queryRaw: async ([sql]) => (sql.includes('o.run_id') ? [call] : sql.includes('b.text') ? newest.map((text) => ({ text })) : []),
   })

@@ -25,7 +25,10 @@ it('takes bricks for what the compiler will say of them', () => {
     const look = (brickLayouts: ReturnType<typeof estimateBrickLayouts>) =>
       [...brickLayouts].map(([id, { zone, width, height }]) => ({ id, zone, ...(sized.has(id) && { width, height }) }))
     const known = withCustomBricks(catalogue, graph)
-    const drawn = new BrickLayoutCache(known).brickLayoutsOf(graph, compileGraph(graph, catalogue), false)
+    const compiled = compileGraph(graph, catalogue)
+    // The row that says how often a call happens follows from the whole graph, which the estimate does not analyse.
+    const views = Object.fromEntries(Object.entries(compiled.views).map(([id, view]) => [id, { ...view, firstRow: undefined }]))
+    const drawn = new BrickLayoutCache(known).brickLayoutsOf(graph, { ...compiled, views }, false)
     expect(look(estimateBrickLayouts(graph, known)), graph.name).toEqual(look(drawn))
   }
 })

@@ -75,6 +75,12 @@ export const trustCodes: CodeGroup = {
         'The workflow has a Jump limit, or an Only once that is version 1 or leads to a feed, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the second write to a workflow of its own, or wire it after that brick. For a call or message, upgrade Only once.',
     },
+    never_runs: {
+      title: 'A write can never happen',
+      cause:
+        'A write or message needs two branches of one Condition or Switch, such as its value from one and its signal from another. No run takes both. Only the editor reports this.',
+      remedy: 'Wire its value and its signal from the same branch, or take the value from before the Condition or Switch.',
+    },
     range_hides_event: {
       title: 'A range refuses what a branch waits for',
       cause:

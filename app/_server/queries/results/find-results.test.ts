@@ -7,7 +7,7 @@ import * as symbols from './token-symbols'
 test('a result is cached only once its run has ended, and until its next event', async () => {
   const none = { findMany: async () => [] }
   const row = { id: 'cached', status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0 }
-  const db = { $queryRaw: async () => [row], settlement: none, effect: none, event: none }
+  const db = { $queryRaw: async () => [row], settlement: none, effect: none, event: none, drawing: { findUnique: async () => null } }
   let reads = 0
   vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map())
   vi.spyOn(results, 'resultOfRun').mockImplementation(() => ({ result: ++reads }))
@@ -27,7 +27,7 @@ test('the missing symbols of cached results are awaited together', async () => {
   const none = { findMany: async () => [] }
   const runs = ['a', 'b', 'c'].map((id) => ({ id, lastSeq: 1, endedMs: 5n }))
   const rows = runs.map(({ id }) => ({ id, status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0 }))
-  const db = { $queryRaw: async () => rows, settlement: none, effect: none, event: none }
+  const db = { $queryRaw: async () => rows, settlement: none, effect: none, event: none, drawing: { findUnique: async () => null } }
   vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map())
   vi.spyOn(results, 'resultOfRun').mockReturnValue({ result: 'Paid' })
   const find = vi.spyOn(symbols, 'findTokenSymbols').mockResolvedValue({ missing: 1 })

@@ -32,6 +32,6 @@ test.each([
     headline: `${source.name} fails.`,
     fix: FIXES[code],
   }))
-  const deps = { store: { run: async () => ({ version: 1 }) }, catalogue }
+  const deps = { store: { run: async () => ({ version: 1 }), drawingText: async () => undefined }, catalogue }
   expect(await explainFailedRuns(deps, { version: 1 }, { runs: 3, reason: 'read: No value.' })).toMatchObject(expected)
 })

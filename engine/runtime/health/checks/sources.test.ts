@@ -31,6 +31,7 @@ function deploy(sources, terms: object = { committee: { n: 4 } }, settings = {})
   const store = {
     bundleText: async () => bundle.text,
     version: async () => ({ version: { signedAct: { act: { terms } } } }),
+    drawingText: async () => undefined,
     run: async () => ({ version: 1 }),
     runDigest: vi.fn(async () => ({ f: 0, observations: [{ observedAtMs: 0, steps: state.steps, replies: [] }] })),
     observedRuns: async () => [{ id: '0x02', number: state.nowMs, atMs: state.nowMs }],
