@@ -22,6 +22,7 @@ test.each([
     bundle: { content: { plan: { steps: [] } } },
   }
   const missed = { cause: 'pause', unpaid: [{ account: { jobName: 'Rent' } }], problem }
-  const { item } = await describeMissedPayday({ catalogue, clock: { nowMs: () => 0 } }, payday, missed)
+  const deps = { catalogue, clock: { nowMs: () => 0 }, store: { drawingText: async () => undefined } }
+  const { item } = await describeMissedPayday(deps, payday, missed)
   expect(item).toMatchObject({ reason: expect.stringMatching(reason), remedy: expect.stringMatching(remedy), canRetry })
 })
