@@ -4,6 +4,7 @@ import { cardRows } from './card-rows'
 import { definitionOf, hasKind, inputsOf } from './custom-bricks'
 import type { Point } from './geometry'
 import type { Zone } from './marks/zone-mark'
+import { fromValidSettings } from './valid-settings'
 
 /** A port as it is drawn. */
 export interface PortLayout {
@@ -99,7 +100,7 @@ export function brickLayoutOf(
     const input = used.inputs.includes(port) ? undefined : nodeView?.inputs[port]
     return input ? [{ label: input.title, value }] : []
   })
-  const description = fromConfig(brick?.editor?.subtitle, brick ? '' : `version ${node.version}`)
+  const description = brick ? (fromConfig(brick.editor?.subtitle, undefined) ?? partialSubtitle(brick, node)) : `version ${node.version}`
   const settingRows = brick ? cardRows(node, brick, [...inlineValueRows, ...fromConfig(brick.editor?.rows, [])], description) : []
   const rows = nextDue ? [NEXT_RUN_PLACEHOLDER] : [...(view?.firstRow ? [view.firstRow] : []), ...settingRows]
   const inputs = [
@@ -254,4 +255,10 @@ function widthFor(title: string, subtitle: string, rows: readonly BrickRow[], le
   // Widths grow in steps of two grid cells, which keeps the centres of bricks on the grid, so that signal wires run straight.
   const steps = Math.ceil((Math.max(...lines) - SIZE.narrow) / 16)
   return Math.min(SIZE.wide, SIZE.narrow + 16 * Math.max(0, steps))
+}
+
+/** The subtitle of a brick that has an invalid setting. It is empty if it depends on that setting. */
+function partialSubtitle(brick: Brick, node: GraphNode): string {
+  const subtitle = brick.editor?.subtitle
+  return (subtitle && fromValidSettings(brick, node.config, subtitle)) ?? ''
 }

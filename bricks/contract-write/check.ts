@@ -1,10 +1,11 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
 import { readFunction } from '../kit/abi/write-signature'
 import type { Shape } from '../kit/codec/shape'
+import type { ScalableInteger } from '../kit/definition/editor'
 import { titleOf } from '../kit/type-facts/display'
 import type { CallConfig } from './config'
 import { parametersOf } from './encode'
-import { isScaledId, isTokenAmount } from './ids'
+import { isNeverScaled, isScaledId, isTokenAmount } from './ids'
 
 /** An integer among the call’s arguments. */
 interface Integer {
@@ -16,15 +17,25 @@ interface Integer {
   type: WireType | undefined
 }
 
-/** The decimals of most price feeds. */
-const USUAL_DECIMALS = 8
-
 /** The decimals of most tokens, and the default of OpenZeppelin’s ERC20. */
 const TOKEN_DECIMALS = 18
 
+const integersOf = (config: CallConfig, inputs: InputTypes): Integer[] =>
+  parametersOf(config).flatMap(({ name, shape }) => integersIn(name, name, shape, inputs[name]))
+
+/** Lists the integers that decimals can be meant for, which ids and times are not. */
+export const scalableIntegersOf = (config: CallConfig, inputs: InputTypes): ScalableInteger[] =>
+  integersOf(config, inputs)
+    .filter(({ path, type }) => !isNeverScaled(path) && type?.kind !== 'time')
+    .map(({ path, port, type }) => ({
+      path,
+      port,
+      mayHaveFraction: type?.kind === 'price' || (type?.kind === 'decimal' && type.scale !== 0),
+    }))
+
 /** Reports decimals that match no integer, amounts without decimals, and ids with decimals. */
 export function checkDecimals(config: CallConfig, inputs: InputTypes): ConfigIssue[] {
-  const integers = parametersOf(config).flatMap(({ name, shape }) => integersIn(name, name, shape, inputs[name]))
+  const integers = integersOf(config, inputs)
   const paths = new Set(integers.map(({ path }) => path))
   const unknown = Object.keys(config.decimalsOf)
     .filter((path) => !paths.has(path))
@@ -40,7 +51,7 @@ export function checkDecimals(config: CallConfig, inputs: InputTypes): ConfigIss
 }
 
 function checkInteger({ path, port, shape, type }: Integer, { decimalsOf, mode, signature }: CallConfig): ConfigIssue[] {
-  const issueBase = { severity: 'warning', path: 'decimalsOf', port } as const
+  const issueBase = { severity: 'warning', path: `decimalsOf.${path}`, port } as const
   const decimals = Object.hasOwn(decimalsOf, path) ? decimalsOf[path] : undefined
   if (decimals === undefined) {
     if (mode === 'function' && type?.kind === 'decimal' && type.unit === undefined && isTokenAmount(signature, path))
@@ -52,18 +63,17 @@ function checkInteger({ path, port, shape, type }: Integer, { decimalsOf, mode, 
           fix: { title: `Write it with ${TOKEN_DECIMALS} decimals`, path: 'decimalsOf', value: { ...decimalsOf, [path]: TOKEN_DECIMALS } },
         },
       ]
-    if (!isAmount(type)) return []
-    const suggestedDecimals = (type.kind === 'decimal' ? type.scale : undefined) ?? USUAL_DECIMALS
+    if (!isAmount(type) || isNeverScaled(path)) return []
+    // Only the contract knows its decimals, so none are proposed unless the amount has its own.
+    const scale = type.kind === 'decimal' ? type.scale : undefined
     return [
       {
         ...issueBase,
         code: 'decimals_unset',
-        message: `“${path}” receives a ${titleOf(type)}, but its decimals are not set. Without decimals, only integers can be written.`,
-        fix: {
-          title: `Write it with ${suggestedDecimals} decimals`,
-          path: 'decimalsOf',
-          value: { ...decimalsOf, [path]: suggestedDecimals },
-        },
+        message: `Enter the decimals of “${path}”, which receives a ${titleOf(type)}. Use 0 for whole numbers.`,
+        ...(scale !== undefined && {
+          fix: { title: `Write it with ${scale} decimals`, path: 'decimalsOf', value: { ...decimalsOf, [path]: scale } },
+        }),
       },
     ]
   }

@@ -51,6 +51,7 @@ export const contractWriteConfig = z.object({
       widget: 'select',
       names: { cre: 'onReport (Chainlink CRE)' },
       description: 'Any function of your contract, or a receiver’s onReport(bytes metadata, bytes report) with our metadata or CRE’s.',
+      advanced: true,
     }),
   signature,
   report,

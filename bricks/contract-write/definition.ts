@@ -5,7 +5,7 @@ import { readFunction } from '../kit/abi/write-signature'
 import { acceptedTypes, checkShortTexts } from '../kit/abi/write-text'
 import type { Field } from '../kit/codec/shape'
 import { RESULT_OUTPUTS } from '../kit/definition/write-result'
-import { checkDecimals, checkPayable } from './check'
+import { checkDecimals, checkPayable, scalableIntegersOf } from './check'
 import type { CallConfig, contractWriteConfig, version2Config } from './config'
 import { encodeCall, parametersOf } from './encode'
 import { formatSignature } from './format-signature'
@@ -56,6 +56,7 @@ export const shared = {
   summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
   editor: {
     fixedPorts: { inputs: [] },
+    decimals: { setting: 'decimalsOf', integers: scalableIntegersOf },
     subtitle: nameOf,
     rows: (config) => [
       { label: 'Decimals', value: formatDecimals(config), unlessDefault: 'decimalsOf' },

@@ -8,6 +8,12 @@ const lastWordOf = (name: string): string =>
     ?.at(-1)
     ?.toLowerCase() ?? ''
 
+/** Whether an integer’s name says that it is an id, a count or a code. An index may be a measurement, such as the UV index. */
+export function isNeverScaled(path: string): boolean {
+  const word = lastWordOf(path)
+  return word === 'code' || (word !== 'index' && ID_WORDS.has(word))
+}
+
 /**
  * Whether an integer has decimals although it is not an amount, judging by its name, such as `gameId`, or by a type too small to hold 1
  * with those decimals.

@@ -114,13 +114,13 @@ it('gives a receiver of reports the ids and time as metadata and the values as r
 describe('the choice of decimals', () => {
   const signature = 'setPrice(uint256 gameId, uint256 price)'
   it.each([
-    ['price(ETH/USD)', 8],
-    ['decimal(USD)', 8],
-    ['decimal(USDC,6)', 6],
-  ])('is asked for where %s arrives, with a click that sets %i', (price, decimals) => {
-    expect(issues({ signature }, { gameId: 'decimal', price })).toMatchObject([
-      { code: 'decimals_unset', severity: 'warning', port: 'price', fix: { path: 'decimalsOf', value: { price: decimals } } },
-    ])
+    ['price(ETH/USD)', undefined],
+    ['decimal(USD)', undefined],
+    ['decimal(USDC,6)', { price: 6 }],
+  ])('is asked for where %s arrives, but not at an id, with a click that sets %j', (price, decimals) => {
+    const found = issues({ signature }, { gameId: price, price })
+    expect(found).toMatchObject([{ code: 'decimals_unset', severity: 'warning', port: 'price', path: 'decimalsOf.price' }])
+    expect(found?.[0]?.fix?.value).toEqual(decimals)
   })
   it('is not asked for again, nor for ids, counts and times', () => {
     expect(issues({ signature, decimalsOf: { price: 0 } }, { gameId: 'decimal', price: 'price' })).toEqual([])

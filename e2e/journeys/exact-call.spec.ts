@@ -48,7 +48,7 @@ async function deployBasket() {
 const weightsIn = (place: Locator) =>
   place
     .getByRole('region', { name: /^Exact call/ })
-    .getByRole('group', { name: 'weights' })
+    .getByRole('group', { name: 'weights', exact: true })
     .getByRole('definition')
 
 test('a user enters the three weights, deploys, and reads 5000, 3000 and 2000 back from the local chain', async ({ page }) => {

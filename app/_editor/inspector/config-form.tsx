@@ -1,6 +1,6 @@
 'use client'
 import { ChevronDown, ChevronUp } from 'lucide-react'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import type { Brick } from '@/bricks/kit'
@@ -22,6 +22,7 @@ import type { Problem } from '../state/problems'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { ContractField } from './contract-field'
+import { DecimalsFields, useDecimalsEntries } from './decimals-fields'
 import { fieldMessages } from './field-messages'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
@@ -39,11 +40,19 @@ const DocumentSetting = lazyComponent(() => import('../response/document-setting
 const TargetFields = lazyComponent(() => import('./target-fields').then((module) => module.TargetFields), { rare: true })
 const FeedTargets = lazyComponent(() => import('./feed-targets').then((module) => module.FeedTargets), { rare: true })
 
+interface ConfigFormProps {
+  node: GraphNode
+  brick: Brick
+  diagnostics: readonly Problem[]
+  /** What follows the contract and the function of a call, before its other settings. */
+  afterFunction?: ReactNode
+}
+
 /**
  * The form of a brick’s settings. Input is written to the graph at once, even if it is invalid, so that undo and autosave include it. The
  * compiler reports the errors.
  */
-export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Problem[] }) {
+export function ConfigForm({ node, brick, diagnostics, afterFunction }: ConfigFormProps) {
   const store = useEditorStore()
   useFocusNewBrick(node, brick)
   const inputs = useEditor((state) => state.compiled.views[node.id]?.inputs)
@@ -51,7 +60,9 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   const isSupplied = (port: string) =>
     Object.hasOwn(inputValues(node), port) || wires.some(({ to }) => to.node === node.id && to.port === port)
   const replaced = Object.entries(inputs ?? {}).flatMap(([port, { setting }]) => (setting !== undefined && isSupplied(port) ? setting : []))
-  const applies = (name: string) => isFieldRelevant(brick, node.config, name) && !replaced.includes(name)
+  const decimalsEntries = useDecimalsEntries(node, brick)
+  const hasNothingToScale = (name: string) => name === brick.editor?.decimals?.setting && decimalsEntries.length === 0
+  const applies = (name: string) => isFieldRelevant(brick, node.config, name) && !replaced.includes(name) && !hasNothingToScale(name)
   // A field with a diagnostic is always shown, even if other settings or a wire make it irrelevant.
   const shown = formFields(brick).filter(({ name }) => applies(name) || diagnostics.some(({ path }) => isWithin(path, name)))
   // A source’s confirmation replaces the other settings, so it comes first.
@@ -60,8 +71,10 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   // The guide selects the brick that it has just added, while it already asks the next question.
   const isGuided =
     useEditor((state) => showsGuideCard(state) && state.history.present.nodes.at(-1)?.id === node.id) && asksOnlyFirst(fields)
-  const basic = fields.filter(({ schema }, index) => (isGuided ? index === 0 : !schema.advanced))
-  const advanced = fields.filter((field) => !basic.includes(field))
+  const leading = callsOwnContract(brick) ? functionFields(fields, node) : []
+  const others = fields.filter((field) => !leading.includes(field))
+  const basic = others.filter((field) => (isGuided ? field === fields[0] : !field.schema.advanced))
+  const advanced = others.filter((field) => !basic.includes(field))
   const isAdvancedInUse = advanced.some(
     ({ name }) => diagnostics.some(({ path }) => isWithin(path, name)) || (!isGuided && node.config[name] !== undefined),
   )
@@ -95,6 +108,8 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
       <BackToResponse node={node} />
       {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
       {callsOwnContract(brick) && <ContractField key={node.id} node={node} />}
+      {leading.length > 0 && <Fields fields={leading} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />}
+      {afterFunction}
       <Fields fields={basic} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
         <Button
@@ -131,6 +146,8 @@ function Fields({
   onChange: (path: readonly (string | number)[], value: Json | undefined) => void
 }) {
   const store = useEditorStore()
+  const decimalsEntries = useDecimalsEntries(node, brick)
+  const hasDecimalsFields = ({ name }: FormField) => name === brick.editor?.decimals?.setting && decimalsEntries.length > 0
   function changeSettings(settings: Readonly<Record<string, Json>>, adapt?: (graph: Graph) => Graph) {
     const { history, configure, finishSettings, endUndoStep } = store.getState()
     const graph = Object.entries(settings).reduce(
@@ -153,21 +170,32 @@ function Fields({
             title={nameOf(field)}
             propose={(graph) => proposeParameter(graph, node, brick, field.name)}
           >
-            {(action) => (
-              <SettingField
-                hints={brick.editor?.document}
-                action={action}
-                field={field}
-                node={node}
-                defaults={defaultsOf(brick)}
-                value={node.config[field.name]}
-                names={rowNames(brick, node.config, field.name)}
-                {...problemsOf(diagnostics, field.name)}
-                onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
-                onChangeSettings={changeSettings}
-                onConfirmSource={sourceOpener(store, node.id)}
-              />
-            )}
+            {(action) =>
+              hasDecimalsFields(field) ? (
+                <DecimalsFields
+                  field={field}
+                  node={node}
+                  action={action}
+                  entries={decimalsEntries}
+                  problems={diagnostics.filter(({ path }) => isWithin(path, field.name))}
+                  onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
+                />
+              ) : (
+                <SettingField
+                  hints={brick.editor?.document}
+                  action={action}
+                  field={field}
+                  node={node}
+                  defaults={defaultsOf(brick)}
+                  value={node.config[field.name]}
+                  names={rowNames(brick, node.config, field.name)}
+                  {...problemsOf(diagnostics, field.name)}
+                  onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
+                  onChangeSettings={changeSettings}
+                  onConfirmSource={sourceOpener(store, node.id)}
+                />
+              )
+            }
           </Promotable>
           {field.name === tokenFieldOf(brick) && <TokenOffer node={node} brick={brick} />}
         </div>
@@ -192,8 +220,15 @@ function problemsOf(problems: readonly Problem[], name: string): Pick<WidgetProp
 }
 
 /** Whether the brick calls a contract that the user names, instead of a feed, a Safe or the sender of a request. */
-const callsOwnContract = ({ settle }: Brick): boolean =>
+export const callsOwnContract = ({ settle }: Brick): boolean =>
   settle !== undefined && !settle.feed && !settle.answers && !settle.extrinsic && !settle.account
+
+/** Returns the fields that say what a call calls: those up to its function, without an advanced one that has its default. */
+function functionFields(fields: readonly FormField[], { config }: GraphNode): FormField[] {
+  const last = fields.findLastIndex(({ schema }) => schema.exampleDefault !== undefined)
+  const isInUse = ({ name, schema }: FormField) => config[name] !== undefined && config[name] !== schema.default
+  return fields.slice(0, last + 1).filter((field) => !field.schema.advanced || isInUse(field))
+}
 
 /** Returns what a field’s text is stored as. A field that the user has to fill in is unfinished again once it is emptied. */
 function storedValue(brick: Brick, field: FormField | undefined, value: Json | undefined): Json | undefined {

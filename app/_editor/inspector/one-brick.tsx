@@ -19,7 +19,7 @@ import type { Problem } from '../state/problems'
 import { shownProblems } from '../state/shown-problems'
 import { editorTexts } from '../texts'
 import { BrickName } from './brick-name'
-import { ConfigForm } from './config-form'
+import { ConfigForm, callsOwnContract } from './config-form'
 import { BrickData } from './data/brick-data'
 import { FormEnvironmentProvider } from './form-environment'
 import { instanceTexts } from './instance/texts'
@@ -74,6 +74,15 @@ function BrickDetails({ node }: { node: GraphNode }) {
   const title = brick?.title ?? node.brick
   const kind = node.name === undefined ? brick && kindName(brick.kind) : title
   const about = definition ? instanceTexts.about(definition.version) : [kind, runsOnText].filter(Boolean).join(' · ')
+  const question = (brick?.settle || brick?.effect) && <FrequencyQuestion node={node.id} />
+  const inputs = brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />
+  const isCall = brick !== undefined && !definition && callsOwnContract(brick)
+  const afterFunction = isCall && (
+    <>
+      <div className="-mx-4 mt-1 -mb-2">{question}</div>
+      {inputs}
+    </>
+  )
   return (
     <FormEnvironmentProvider environment={environment}>
       <header className="flex items-center gap-2.5 px-4 pt-3 pb-2.5">
@@ -103,7 +112,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
         )}
       </header>
       <RunFailure node={node.id} />
-      {(brick?.settle || brick?.effect) && <FrequencyQuestion node={node.id} />}
+      {!isCall && question}
       {brick && definition ? (
         <div data-brick-form={node.id} {...typingHandlers}>
           <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
@@ -111,7 +120,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
       ) : (
         <fieldset role="none" disabled={readOnly} data-brick-form={node.id} className="min-w-0 px-4 pb-4" {...typingHandlers}>
           {brick ? (
-            <ConfigForm node={node} brick={brick} diagnostics={diagnostics} />
+            <ConfigForm node={node} brick={brick} diagnostics={diagnostics} afterFunction={afterFunction} />
           ) : (
             <>
               <p className="text-ink-2 text-xs">{editorTexts.inspector.unknown}</p>
@@ -120,7 +129,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
               </pre>
             </>
           )}
-          {brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />}
+          {!isCall && inputs}
           {brick?.settle?.layout && !lacksRequiredSetting(brick, node.config) && <BrickCalls node={node.id} />}
           {/* Problems are listed below the fields, so that the fields do not shift while the user types. */}
           <Problems diagnostics={diagnostics.filter((one) => !hasField(one) && one.code !== OPEN_QUESTION)} />

@@ -1,6 +1,7 @@
 'use client'
 import { Field } from '@/app/_ui/controls/field'
 import { TextInput } from '@/app/_ui/controls/text-input'
+import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { Brick, BrickKind } from '@/bricks/kit'
 import {
   type Diagnostic,
@@ -24,6 +25,8 @@ import { formatShape, placeholderOfShape } from './describe-shape'
 import { fieldMessages } from './field-messages'
 import { ProblemFixes } from './fix-buttons'
 import { formFields, isFieldRelevant } from './schema-fields'
+
+const ValueMenu = lazyComponent(() => import('./value-menu').then((module) => module.ValueMenu))
 
 /** An input into which a value may be typed. */
 export interface OpenInput {
@@ -96,16 +99,19 @@ export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; bri
                   }
                   {...fieldMessages(problems)}
                 >
-                  <TextInput
-                    mono
-                    value={value ?? ''}
-                    placeholder={shape ? texts.typeLike(placeholderOfShape(shape)) : texts.typeValue}
-                    onChange={({ target }) => {
-                      const text = target.value === '' ? undefined : target.value
-                      const edit = () => setInputValue(store.getState().history.present, node.id, port, text)
-                      commitSetting(store, { node: node.id, path: [INPUT_VALUES, port], value: text, edit }, `input:${node.id}:${port}`)
-                    }}
-                  />
+                  <div className="flex gap-1.5">
+                    <TextInput
+                      mono
+                      value={value ?? ''}
+                      placeholder={shape ? texts.typeLike(placeholderOfShape(shape)) : texts.typeValue}
+                      onChange={({ target }) => {
+                        const text = target.value === '' ? undefined : target.value
+                        const edit = () => setInputValue(store.getState().history.present, node.id, port, text)
+                        commitSetting(store, { node: node.id, path: [INPUT_VALUES, port], value: text, edit }, `input:${node.id}:${port}`)
+                      }}
+                    />
+                    {value === undefined && !readOnly && <ValueMenu node={node.id} port={port} title={title} />}
+                  </div>
                 </Field>
                 <ProblemFixes diagnostics={problems} className="mt-1 mb-2" />
               </div>

@@ -18,7 +18,6 @@ export function useRevealProblem(): (problem: Problem) => void {
       else store.getState().set({ panel: 'problems' })
       return
     }
-    const field = path?.split('.')[0]
-    if (goToStep(store.getState(), id) && field !== undefined) focusBrickField(id, field)
+    if (goToStep(store.getState(), id) && path !== undefined) focusBrickField(id, path)
   }
 }

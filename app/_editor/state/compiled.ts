@@ -12,6 +12,7 @@ import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { findImpossibleWrites } from '../conditions/impossible-writes'
 import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
 import { type Answers, answersOf, openQuestionsOf, withAnswerRows } from '../frequency/answers'
+import { findOpenDecimals } from './open-decimals'
 import { listProblems, type Problem } from './problems'
 
 /** The compiler’s result for the current graph. */
@@ -44,10 +45,8 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   }
   const ready = readyPartOf(graph, catalogue, result)
   const answers = answersOf(graph, catalogue)
-  const problems = listProblems(graph, catalogue, result.diagnostics, [
-    ...findImpossibleWrites(graph, catalogue),
-    ...openQuestionsOf(answers),
-  ])
+  const findings = [...result.diagnostics, ...findOpenDecimals(graph, catalogue, views, result.diagnostics)]
+  const problems = listProblems(graph, catalogue, findings, [...findImpossibleWrites(graph, catalogue), ...openQuestionsOf(answers)])
   return withProblems({ result, ready, views: withAnswerRows(views, answers), answers }, problems)
 }
 

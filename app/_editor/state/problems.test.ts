@@ -85,7 +85,7 @@ describe('the list of problems', () => {
       ...PRICE_WIRES,
       'median.value>contract-write.price',
     ])
-    expect(compileGraph(graph, catalogue).problems).toMatchObject([{ kind: 'unfinished', fix: { title: 'Write it with 8 decimals' } }])
+    expect(compileGraph(graph, catalogue).problems).toMatchObject([{ kind: 'unfinished', path: 'decimalsOf.price' }])
   })
 
   it('calls an invalid entry wrong, but not while it is being typed', () => {

@@ -46,6 +46,11 @@ export const inspectorTexts = {
     calls: 'Calls',
     typeLike: (notation: string) => `${notation} or a wire`,
     typeValue: 'Connect a wire, or type a value',
+    chooseValue: 'Choose a value',
+    decimals: {
+      of: (name: string) => `Decimals of ${name}`,
+      help: 'Your contract decides this. With 2, 1.5 is written as 150.',
+    },
     noSettings: 'This brick has no settings.',
     unknown: 'This brick is not available in this installation. It is saved unchanged, and you can move, copy or delete it.',
     runsOn: {

@@ -13,5 +13,6 @@ export const problemTexts = {
     `${step} Until then, ${typeof example === 'string' ? `the example “${example}”` : 'an example'} is used.`,
   next: (brick: string | undefined, step: string) => (brick === undefined ? `Next: ${step}` : `Next, in ${brick}: ${step}`),
   connect: (input: string) => `Connect “${input}”.`,
+  enterDecimals: (name: string) => `Enter the decimals of “${name}”. Use 0 for whole numbers.`,
   enter: (title: string) => (ENDS_IN_PREPOSITION.test(title) ? `Enter a value for “${title}”.` : `Enter the ${inSentence(title)}.`),
 } as const

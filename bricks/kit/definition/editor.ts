@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { AutoWireHints } from './ports'
+import type { AutoWireHints, InputTypes } from './ports'
 
 /** A label and value shown on the brick’s card on the canvas. */
 export interface BrickRow {
@@ -31,6 +31,15 @@ export interface Decision<Config> {
   showTyped(port: string, text: string): string
 }
 
+/** An integer that a brick can write with decimals. */
+export interface ScalableInteger {
+  /** Its key in the setting, such as `order.price`. */
+  path: string
+  port: string
+  /** Whether the type of its input allows a fraction. */
+  mayHaveFraction: boolean
+}
+
 /** How the editor shows, finds and wires a brick. Nothing here affects a run. */
 export interface EditorHints<Config> {
   /** The line under the title on the canvas. */
@@ -45,6 +54,8 @@ export interface EditorHints<Config> {
   requiredTrigger?(config: Config): { brick: string; config?: Readonly<Record<string, z.core.util.JSONType>> }
   /** For a source whose output is a document: the inspector shows it below a setting, and a click on one of its fields makes a value. */
   document?: DocumentHints
+  /** For a setting that maps integers to their decimals: the inspector shows a field for each, and asks for those that need one. */
+  decimals?: { setting: string; integers(config: Config, inputs: InputTypes): ScalableInteger[] }
   /** Says what the brick found in a dry run, as a clause such as “12.4 is not above 50”. By default, its explanation is shown. */
   describeDecision?(decision: Decision<Config>): string
   /** The settings that the editor adds the brick with, if a default would make it look finished. */

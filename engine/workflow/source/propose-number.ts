@@ -13,6 +13,8 @@ import { isMissingCell } from './table/number-cell'
 
 const SYMBOL_UNITS: Readonly<Record<string, string>> = { '€': 'EUR', '£': 'GBP', '₹': 'INR', US$: 'USD', '%': 'percent' }
 const MONEY_NAME = /price|balance|amount|amt|total|reserve|supply|available/
+/** An id, a code or a count has no unit, whatever the fields beside it state. */
+const UNITLESS_NAME = /\b(?:ids?|code|zip|ref|reference|nonce|sequence|version|count)$|\w (?:number|num|no|nr)$|^(?:number of|num) /
 const CURRENCY = /(?<!\bper )\b(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)\b/
 
 /** The value that is read, the others of its column, and the fields around it. */
@@ -117,6 +119,7 @@ function proposeMark(
 
 function proposeUnit(symbol: string, { steps, around, pickedBy }: Column): string | undefined {
   const valueName = nameOf(steps)
+  if (symbol === '' && UNITLESS_NAME.test(valueName)) return undefined
   const isPercentage = /%|\b(?:percent\w*|pct)\b/.test(valueName)
   // In a list of exchange rates, the currency names the row, and is not the unit.
   const namesRow = (own: readonly Step[]) => pickedBy.join() === formatPath(own) && !MONEY_NAME.test(valueName)

@@ -1,0 +1,41 @@
+'use client'
+import { ChevronDown } from 'lucide-react'
+import { useMemo } from 'react'
+import { withCustomBricks } from '@/app/_graph/custom-bricks'
+import { Button } from '@/app/_ui/controls/button'
+import { Menu } from '@/app/_ui/overlays/menu'
+import type { PortRef } from '@/engine/core'
+import { drawWire } from '../conditions/draw-wire'
+import { valueChoices } from '../edit/value-choices'
+import { useEditor, useEditorStore } from '../state/context'
+import { editorTexts } from '../texts'
+
+/** Offers the workflow’s values for an input, and wires the chosen one. It renders nothing if no value fits. */
+export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
+  const store = useEditorStore()
+  const views = useEditor((state) => state.compiled.views)
+  const choices = useMemo(() => {
+    const { history, catalogue } = store.getState()
+    return valueChoices(history.present, views, withCustomBricks(catalogue, history.present), { node, port })
+  }, [store, views, node, port])
+  if (choices.length === 0) return null
+  const label = editorTexts.inspector.chooseValue
+  return (
+    <Menu
+      label={label}
+      className="max-h-80 overflow-y-auto"
+      trigger={
+        <Button data-field-action="" aria-description={title} className="shrink-0">
+          {label}
+          <ChevronDown size={13} aria-hidden="true" />
+        </Button>
+      }
+      entries={choices.map(({ from, name, brick }) => ({
+        id: `${from.node}.${from.port}`,
+        label: name,
+        note: name.startsWith(brick) ? undefined : brick,
+        onSelect: () => drawWire(store, { from, to: { node, port } }),
+      }))}
+    />
+  )
+}
