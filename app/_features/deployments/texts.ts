@@ -76,7 +76,7 @@ export const deploymentTexts = {
     apart: (distance: string, isAbove: boolean, reference: string) => `${distance} ${isAbove ? 'above' : 'below'} ${reference}`.trim(),
     lessThan: (percent: number) => `less than ${percent}\u00a0%`,
     read: 'Read',
-    noneSince: '. Later runs had no value.',
+    noneSince: '. Later runs were skipped by a condition, or had no value.',
     since: (version: number) => `Since version ${version}:`,
     from: (version: number) => `From version ${version}:`,
     decimals: (count: number) => `${count} ${count === 1 ? 'decimal' : 'decimals'}`,

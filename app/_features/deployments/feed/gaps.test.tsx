@@ -28,7 +28,7 @@ test('a source’s value says if later runs had none', () => {
     [
       ['1', null],
       [null, '1'],
-    ].map((amounts) => textOf(gapOf(amounts, '1')).includes('Later runs had no value')),
+    ].map((amounts) => textOf(gapOf(amounts, '1')).includes('Later runs were skipped by a condition, or had no value')),
   ).toEqual([true, false])
 })
 

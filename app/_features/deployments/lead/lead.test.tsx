@@ -50,7 +50,7 @@ test.each([
 
 test('before the first write, only the sources are charted', () => {
   const html = lead({ address, feed: feed({ state: 'absent' }) }, {}, [], sourcesOf('5', null))
-  expect(html).toMatch(/Sources: 5<.*Later runs had no value.*aria-label="Sources, ETH/)
+  expect(html).toMatch(/Sources: 5<.*Later runs were skipped by a condition, or had no value.*aria-label="Sources, ETH/)
   expect(html).not.toMatch(/Settled values|On chain/)
 })
 
