@@ -23,6 +23,7 @@ export function Inspector({ frameRef }: { frameRef: RefObject<HTMLElement | null
   return (
     <aside
       ref={frameRef}
+      data-inspector
       aria-label={editorTexts.inspector.label}
       className="relative flex w-inspector shrink-0 flex-col overflow-y-auto border-line border-l bg-panel max-md:hidden"
     >

@@ -38,7 +38,8 @@ export function makePlumber(get: () => EditorState, loaded: () => typeof plumb |
     const { graph, notices } = plumbEdit(before, history.present, catalogue, past)
     if (graph !== history.present) amend(graph)
     const [title, ...more] = new Set(notices)
-    if (title) toast.info(title, { id: 'plumbing', durationMs: NOTICE_MS, ...(more.length > 0 && { text: more.join(' ') }) })
+    if (title)
+      toast.info(title, { id: 'plumbing', isPassing: true, durationMs: NOTICE_MS, ...(more.length > 0 && { text: more.join(' ') }) })
   }
   return {
     track(commit, merge) {

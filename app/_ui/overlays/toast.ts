@@ -7,13 +7,16 @@ export interface ToastOptions {
   text?: string
   action?: { label: string; onClick: () => void }
   durationMs?: number
+  /** The next toast ends this one, which would otherwise reappear from behind it. It needs an `id`. */
+  isPassing?: boolean
 }
 
 function options({ id, text, action, durationMs }: ToastOptions) {
   return {
     ...(id === undefined ? {} : { id }),
-    ...(text === undefined ? {} : { description: text }),
-    ...(action === undefined ? {} : { action }),
+    // A toast would inherit what it leaves out from the one that it replaces.
+    description: text,
+    action,
     ...(durationMs === undefined ? {} : { duration: durationMs }),
   }
 }
@@ -45,17 +48,27 @@ export const toastMountStore = {
   },
 }
 
-function show(emit: (sonner: Sonner) => void): void {
+/** Toasts within this time are about the same action, so none ends another. */
+const SAME_ACTION_MS = 1000
+let passing: { id: string; shownMs: number } | undefined
+
+function show(kind: 'info' | 'success' | 'warning' | 'error', title: string, more: ToastOptions): void {
+  const nowMs = Date.now()
+  if (passing && passing.id !== more.id && nowMs - passing.shownMs > SAME_ACTION_MS) {
+    toast.dismiss(passing.id)
+    passing = undefined
+  }
+  if (more.isPassing && more.id !== undefined) passing = { id: more.id, shownMs: nowMs }
   toastMountStore.want()
-  void mounted.then(emit)
+  void mounted.then((sonner) => sonner[kind](title, options(more)))
 }
 
 /** Shows a brief notification that needs no response. Anything that needs one belongs on the page. */
 export const toast = {
-  info: (title: string, more: ToastOptions = {}): void => show((sonner) => sonner.info(title, options(more))),
-  ok: (title: string, more: ToastOptions = {}): void => show((sonner) => sonner.success(title, options(more))),
-  warn: (title: string, more: ToastOptions = {}): void => show((sonner) => sonner.warning(title, options(more))),
-  bad: (title: string, more: ToastOptions = {}): void => show((sonner) => sonner.error(title, options({ durationMs: 10_000, ...more }))),
+  info: (title: string, more: ToastOptions = {}): void => show('info', title, more),
+  ok: (title: string, more: ToastOptions = {}): void => show('success', title, more),
+  warn: (title: string, more: ToastOptions = {}): void => show('warning', title, more),
+  bad: (title: string, more: ToastOptions = {}): void => show('error', title, { durationMs: 10_000, ...more }),
   dismiss(id: string): void {
     if (isRequested) void mounted.then((sonner) => sonner.dismiss(id))
   },

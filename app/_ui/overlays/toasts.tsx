@@ -14,7 +14,7 @@ export function Toasts() {
       theme={resolvedTheme === 'dark' ? 'dark' : 'light'}
       position="bottom-right"
       gap={8}
-      offset={12}
+      offset={{ right: 'var(--toast-right, 12px)', bottom: 'var(--toast-bottom, 12px)' }}
       mobileOffset={12}
       icons={{
         success: <CircleCheck size={16} className="text-ok" />,
