@@ -8,10 +8,16 @@ export function describeDecision({
   config,
   outputs,
   showInput,
+  nameInput,
+  hasSeveralValues,
   showTyped,
 }: Decision<{ operator: Operator; right: string | null }>): string {
   const { operator, right } = config
-  if (operator === 'is_true' || operator === 'is_false') return `the value is ${showInput('left')}`
+  if (operator === 'is_true' || operator === 'is_false') return `${nameInput('left') ?? 'the value'} is ${showInput('left')}`
   const relation = outputs.true ? OPERATORS[operator].words : NEGATIONS[operator]
-  return `${showInput('left')} ${relation} ${showInput('right') ?? showTyped('left', right ?? '')}`
+  function show(port: string) {
+    const name = hasSeveralValues && nameInput(port)
+    return name ? `${name} (${showInput(port)})` : showInput(port)
+  }
+  return `${show('left')} ${relation} ${show('right') ?? showTyped('left', right ?? '')}`
 }

@@ -74,7 +74,8 @@ function labelOf(
   const { wire, points, type, perWorker } = data
   const { node, port } = sourceOf(graph, wire.from)
   if (perWorker && seenBy === undefined) {
-    if (!wasJudged(result)) return []
+    const hasRun = result.observations.some(({ traces }) => traces[node]?.state === 'ok')
+    if (!wasJudged(result) || !hasRun || result.quorum.got === 0) return []
     const note = outlierNote(result)
     return [
       {

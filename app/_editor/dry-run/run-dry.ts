@@ -59,7 +59,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
     const atMs = Date.now()
     const reused = before?.mocked?.filter((id) => dryRunPlan.kept.has(id)) ?? []
     const testedBefore = before ? (before.trial?.tested ?? testedValuesOf(runFactsOf(before, catalogue))) : []
-    const trial = trialOf(tried, testedBefore, runFactsOf({ compiled: ready.compiled, result }, catalogue))
+    const trial = trialOf(tried, testedBefore, runFactsOf({ graph, compiled: ready.compiled, result }, catalogue))
     show({
       state: 'done',
       result,

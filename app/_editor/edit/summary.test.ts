@@ -37,8 +37,8 @@ it('speaks of what reaches the end, in the order of the wires', () => {
 
 it('claims no condition that nothing waits for, and says which signal an act waits for', () => {
   const value: [string, string][] = [...START, ['median.value', 'deviation.value'], ['deviation.value', 'feed-write.value']]
-  expect(say(drawn(...value))).not.toMatch(/if it moved/)
-  expect(say(drawn(...value, ['deviation.pass', 'feed-write.run']))).toMatch(/if it moved/)
+  expect(say(drawn(...value))).not.toMatch(/moved/)
+  expect(say(drawn(...value, ['deviation.pass', 'feed-write.run']))).toMatch(/if ETH\/USD moved/)
   const alert = drawn(
     ...START,
     ['median.value', 'hysteresis.value'],
@@ -52,7 +52,7 @@ const CONDITION: [string, string][] = [...START, ['median.value', 'condition.lef
 
 it('gives each branch its own condition, and negates the false branch', () => {
   const graph = drawn(...CONDITION, ['condition.true', 'feed-write.run'], ['condition.false', 'stop.run'])
-  expect(say(graph)).toMatch(/Then they write [^.]*, if it [^.]*\. They also \(unless it .*\) stop/)
+  expect(say(graph)).toMatch(/Then they write [^.]*, if ETH\/USD [^.]*\. They also \(unless ETH\/USD .*\) stop/)
 })
 
 it('names every condition of a chain, and a comparison with a wired value', () => {
@@ -63,7 +63,7 @@ it('names every condition of a chain, and a comparison with a wired value', () =
     ['condition.true', 'deviation.run'],
     ['deviation.pass', 'feed-write.run'],
   )
-  expect(say(graph)).toMatch(/write .*, if it .*its “right” input and if it moved/)
+  expect(say(graph)).toMatch(/write .*, if ETH\/USD is above ETH\/USD and if ETH\/USD moved/)
 })
 
 const TEMPLATES = 'public/templates'
@@ -78,8 +78,8 @@ it.each(readdirSync(TEMPLATES).filter((file) => file.endsWith('.json')))('leaves
     if (!brick || !graph.wires.some(({ to }) => to.node === node.id)) continue
     const phrase = brick.summaryPhrase?.(readSettings(brick, node.config).data ?? {})
     expect(phrase, `${node.id} has no phrase`).toBeDefined()
-    // A call’s condition starts its sentence, and names the value in place of “it”.
-    for (const part of phrase?.split(/eip155:\d+|^if it(?= )/) ?? []) expect(summary).toContain(part)
+    // A call’s condition starts its sentence, and a value’s name may take the place of “it”.
+    for (const part of phrase?.split(/eip155:\d+|^if it(?= )|\bit\b/) ?? []) expect(summary).toContain(part)
   }
 })
 

@@ -4,9 +4,9 @@ import { chainName } from '@/bricks/kit/chains/chain-names'
 import { FAILURE_OUTPUTS } from '@/bricks/kit/definition/write-result'
 import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
 import { answerPhrase } from '../frequency/answers'
-import { withSubject } from '../frequency/condition-subject'
 import type { Compiled } from '../state/compiled'
 import { cardTexts } from '../texts/cards'
+import { describeArguments, withOwnName, withValueNames } from './name-values'
 
 const texts = cardTexts.sentences
 
@@ -44,7 +44,8 @@ export function summariseGraph(
     canvasGraph,
     tables.flatMap(({ nodes }) => nodes.slice(1).map(({ id }) => id)),
   )
-  const steps = new Map([...stepsOf(graph, catalogue)].filter(([id]) => !laterRows.has(id)))
+  const unnamed = [...stepsOf(graph, catalogue).values()].filter(({ id }) => !laterRows.has(id))
+  const steps = new Map(nameValues(unnamed, graph, catalogue, views).map((step) => [step.id, step]))
   const unusedDecisions = new Set(
     result.diagnostics.flatMap(({ code, node, inside }) => (code === 'unused_decision' ? [inside?.node ?? node] : [])),
   )
@@ -53,7 +54,7 @@ export function summariseGraph(
   const guards = new Set(graph.wires.filter(isSignal).map(({ from }) => from.node))
 
   /** The conditions that a step waits for, including those that the conditions themselves wait for. */
-  function conditionOf({ inputs }: Step, seen = new Set<string>(), wording = ({ phrase }: Step) => phrase): string {
+  function conditionOf({ inputs }: Step, seen = new Set<string>()): string {
     const own: string[] = []
     const earlier: string[] = []
     const signals = inputs.filter(isSignal)
@@ -65,8 +66,8 @@ export function summariseGraph(
         port === source.brick.settle?.outcomePort ? 'delivered” or “failed' : FAILURE_OUTPUTS.includes(port) ? 'failed' : 'delivered'
       if (source.brick.kind === 'settle') own.push(texts.on(results))
       else if (isCondition(source.phrase) || source.brick.state?.writesOnce) {
-        if (isSignal(wire) && isCondition(source.phrase)) own.push(port === 'false' ? negate(wording(source)) : wording(source))
-        if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node), wording))
+        if (isSignal(wire) && isCondition(source.phrase)) own.push(port === 'false' ? negate(source.phrase) : source.phrase)
+        if (!seen.has(node)) earlier.push(conditionOf(source, seen.add(node)))
       } else if (isSignal(wire) && (signals.length > 1 || hasManySignals(node))) {
         // “Continue if it is new” already says when the next step runs.
         if (signals.length > 1 || port !== 'pass' || !source.phrase.startsWith('continue')) own.push(texts.on(port))
@@ -94,7 +95,7 @@ export function summariseGraph(
     // The answer already says what Only once does.
     const stated = answer.kind === 'once' || answer.kind === 'on_change' ? answer.governors : []
     const others = branch.filter((step) => step !== call && !(stated.includes(step.id) && step.brick.state?.writesOnce))
-    const condition = conditionOf(call, new Set(), (step) => withSubject(step, graph, catalogue))
+    const condition = conditionOf(call)
     const frequency = answerPhrase(answer, isCondition(condition))
     if (call === last && isCondition(condition) && phrases(others).length === 0) return { condition, acts: `${call.phrase}, ${frequency}` }
     const [before, after] = [others.filter((step) => branch.indexOf(step) < branch.indexOf(call)), branch.slice(branch.indexOf(call) + 1)]
@@ -126,6 +127,25 @@ export function summariseGraph(
 }
 
 const isOutput = ({ kind }: Brick): boolean => kind === 'settle' || kind === 'effect'
+
+/** Names what conditions test and what calls pass. If there are several agreed values, every step after the agreement names its own. */
+function nameValues(steps: readonly Step[], graph: Graph, catalogue: Catalogue, views: Compiled['views']): Step[] {
+  const agreements = new Set(steps.flatMap(({ id, brick }) => (brick.kind === 'agree' ? id : [])))
+  const agreed = steps.flatMap(({ inputs }) => inputs.flatMap(({ from }) => (agreements.has(from.node) ? `${from.node}.${from.port}` : [])))
+  const hasSeveral = new Set(agreed).size > 1
+  function wordingOf({ id, brick, phrase, inputs }: Step): string {
+    if (brick.kind === 'settle' && phrase.startsWith('call ')) {
+      const parameters = Object.keys(views[id]?.inputs ?? {}).filter((port) => port !== 'run')
+      const passed = describeArguments(id, parameters, graph, catalogue)
+      return passed.length > 0 ? `${phrase} with ${join(passed)}` : phrase
+    }
+    const isPerWorker = !isOutput(brick) && views[id]?.part === 'head'
+    if (isCondition(phrase) || (hasSeveral && !isPerWorker && brick.kind !== 'agree'))
+      return withValueNames(phrase, inputs, graph, catalogue, hasSeveral)
+    return isPerWorker ? withOwnName(phrase, graph.nodes.find((node) => node.id === id)?.name) : phrase
+  }
+  return steps.map((step) => ({ ...step, phrase: wordingOf(step) }))
+}
 
 /** The steps that the summary covers, by id, in run order. */
 function stepsOf(graph: Graph, catalogue: Catalogue): ReadonlyMap<string, Step> {

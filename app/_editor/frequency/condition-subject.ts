@@ -1,11 +1,22 @@
 import { readSettings } from '@/bricks/kit'
-import { type BundleStep, type Catalogue, findBrick, type Graph, graphNodeSchema, type PortRef, type Wire, wireName } from '@/engine/core'
+import { type BundleStep, type Catalogue, findBrick, type Graph, graphNodeSchema, type PortRef, wireName, wireOrigin } from '@/engine/core'
 
-/** Names the value that a condition tests, as a run’s reason does: “if it is above 50” becomes “if rainfall_mm is above 50”. */
-export function withSubject({ phrase, inputs }: { phrase: string; inputs: readonly Wire[] }, graph: Graph, catalogue: Catalogue): string {
-  const tested = inputs.find(({ to }) => to.port === 'left' || to.port === 'value')
-  const name = tested && valueNameOf(tested.from, graph, catalogue)
-  return name ? phrase.replace(/^(\w+) it\b/, (_, conjunction) => `${conjunction} ${name}`) : phrase
+/** Returns what the user calls the value of an output: the name of the brick that made it, or else its field or port. */
+export function valueLabelOf(output: PortRef, graph: Graph, catalogue: Catalogue): string | undefined {
+  const steps = stepsLeadingTo(output.node, graph, catalogue)
+  function labelOf(wire: PortRef, earlier: readonly BundleStep[]): string | undefined {
+    const origin = wireOrigin(wire, earlier, catalogue)
+    if (!origin) return undefined
+    const { step, port } = origin
+    const { flow, state } = findBrick(catalogue, step.brick, step.version) ?? {}
+    const onlyFilters = port === 'value' && (flow?.withheldOutputs?.includes(port) || state?.writesOnce)
+    if (onlyFilters && step.inputs.value) return labelOf(step.inputs.value, earlier.slice(0, earlier.indexOf(step)))
+    const given = graph.nodes.find(({ id }) => id === step.id)?.name
+    const name = wireName(wire, earlier, catalogue)
+    if (given && name === port && port !== 'value' && port !== 'price') return `${port} of ${given}`
+    return given ?? (name === 'the value' ? undefined : name)
+  }
+  return labelOf(output, steps)
 }
 
 /** Returns what a run calls the value of an output, such as “rainfall_mm”. */

@@ -1,8 +1,8 @@
 'use client'
 import { CircleCheck } from 'lucide-react'
 import { describeResult } from '@/app/_format/results/describe-result'
-import { expandGraph, rowKeyOf } from '@/engine/core'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
+import { leadingValueOf } from '../dry-run/result/leading-value'
 import { hasOutputs } from '../dry-run/result/run-facts'
 import { agreedValue, isOutdated } from '../dry-run/view'
 import { useAgreedFormat } from '../show/use-agreed-format'
@@ -21,16 +21,17 @@ export function RunStatus() {
   const isStale = useEditor(
     ({ dry, history }) => dry.run.state === 'done' && (isOutdated(dry.run.graph, history.present) || haveSettingsChanged(dry)),
   )
-  const format = useAgreedFormat()
+  const catalogue = useEditor((state) => state.catalogue)
+  const value = run.state === 'done' ? leadingValueOf(run, catalogue) : undefined
+  const format = useAgreedFormat(undefined, value)
   if (run.state !== 'done' || isStale || !run.result.ok || run.partial) return <CompileStatus />
-  const value = agreedValue(run.result)
   if (!value && !hasOutputs(run.compiled)) return <CompileStatus />
   return (
     <span className="flex min-w-0 items-center gap-1.5 whitespace-nowrap max-sm:hidden">
       <CircleCheck size={14} aria-hidden="true" className="shrink-0 text-ok" />
       {value && !run.result.report?.slots.some(({ safe }) => safe) && (
         <span className="max-w-64 shrink-0 truncate">
-          {run.sample ? texts.sampleValue : texts.agreedOn} {rowKeyOf(expandGraph(run.graph), value.node)}{' '}
+          {run.sample ? texts.sampleValue : texts.agreedOn} {value.label}{' '}
           <span className="figures">{formatPortValue(value.value, format.type, format)}</span>
         </span>
       )}

@@ -37,9 +37,15 @@ export function addValue(
   }
   const { json, text = json } = field.ports
   const { value, reader } = drawReader(add, { node: field.node, port: source.format === 'json' ? json : text }, source)
-  const name = toBrickName(nameOfField(source.confirmed)) ?? 'value'
+  const name = unusedName(before, nameOfField(source.confirmed, field.text, Date.now()))
   const nodes = graph.nodes.map((node) => (node.id === reader ? { ...node, name } : node))
   return { graph: withSample({ ...graph, nodes }, reader, field.text), value, name }
+}
+
+/** Numbers a name that a brick has already, as when two sources both have a `price`. */
+function unusedName({ nodes }: Graph, wanted: string): string {
+  const candidates = [wanted, ...nodes.map((_, at) => `${wanted} ${at + 2}`)].map((text) => toBrickName(text) ?? 'value')
+  return candidates.find((candidate) => !nodes.some(({ name }) => name === candidate)) ?? toBrickName(wanted) ?? 'value'
 }
 
 /** Gives a brick that requests its document the format and the size limit with which a run gets this response. */

@@ -85,6 +85,17 @@ it.each([
   expect([store.getState().compiled.views[added()[0].id].outputs.value, await read()]).toEqual([type, value])
 })
 
+it.each([
+  ['{"status":"ok","flight":{"status":"late","inbound":{"status":"landed"}}}', ['flight', 'status'], 'flight.status'],
+  ['{"status":"ok","flight":{"status":"late"}}', ['status'], 'status'],
+  ['{"invoice":{"total":{"value":"820.00"}}}', ['invoice', 'total', 'value'], 'total.value'],
+  ['{"a":{"team":{"id":1}},"b":{"team":{"id":2}}}', ['b', 'team', 'id'], 'b.team.id'],
+])('names a field of %s by as much of its path as is needed', (text, location, name) => {
+  const { added, take } = open(text)
+  take(location)
+  expect(added()[0].name).toBe(name)
+})
+
 it('finds a row by its label, and names the value after it', async () => {
   const { added, take, read } = open('[{"symbol":"BTC","price":60000},{"symbol":"ETH","price":3000}]')
   take([1, 'price'])

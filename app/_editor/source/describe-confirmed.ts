@@ -1,5 +1,6 @@
 import { describeFilters, describeTexts, fieldName } from '@/bricks/kit/confirmed/describe'
 import { describeSearch } from '@/bricks/kit/confirmed/describe-search'
+import { ROW, stepsOf } from '@/bricks/kit/confirmed/path'
 import type { Confirmed, ConfirmedRows } from '@/bricks/kit/confirmed/schema'
 import { quoteList } from '@/bricks/kit/documents/quote-list'
 import type { Combination } from '@/engine/workflow/source'
@@ -22,7 +23,7 @@ export function describeConfirmed(confirmed: Confirmed, combine?: Combination): 
     value.missing && `A missing value is written as ${quoteList(value.missing)}.`,
     value.skipMissing && 'Rows without a value are skipped.',
     time ? `The time is “${time.paths.map(fieldName).join('” and “')}”${notation ? ` (${notation})` : ''}.` : 'The source has no time.',
-    checks && `A run fails unless ${describeTexts(checks)}.`,
+    checks && `A run also checks other fields, and fails unless ${describeChecks(confirmed)}.`,
   ].filter((sentence) => typeof sentence === 'string')
 }
 
@@ -35,6 +36,19 @@ function describeValue({ value, rows, csv }: Confirmed, combine: Combination | u
   if (combine === 'count') return `the number of rows${filter}`
   const count = rows.changes ? rows.count : (rows.include?.length ?? rows.count)
   return `${combine ? `${COMBINED[combine]} ` : ''}${name} in ${count ?? 'all'} ${count === 1 ? 'row' : 'rows'}${filter}`
+}
+
+/** Names each checked field by its whole path, because it may have the same name as the field that is read. */
+function describeChecks({ checks = {}, csv, html }: Confirmed): string {
+  function nameOf(path: string): string {
+    const steps = stepsOf(path)
+    if (csv || html) return `“${fieldName(path)}”`
+    if (steps.includes(ROW)) return `the row’s “${fieldName(path)}”`
+    return steps.length === 1 ? `the top-level “${fieldName(path)}”` : `“${path.replace(/^\$\.?/, '')}”`
+  }
+  return Object.entries(checks)
+    .map(([path, text]) => `${nameOf(path)} is ${text === '' ? 'empty' : text}`)
+    .join(' and ')
 }
 
 function describeChanges({ changes, count }: ConfirmedRows): string {

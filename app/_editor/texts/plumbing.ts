@@ -7,9 +7,12 @@ export const plumbingTexts = {
   agreementAdded: (agreement: string, source: string) => `Added ${agreement}, so that the workers agree on one value from ${source}.`,
   agreementShared: (reader: string, agreement: string) => `${reader} reads from ${agreement}, because it needs the agreed value.`,
   agreementReplaced: (own: string, automatic: string) => `Your ${own} replaces the ${automatic} that the editor added.`,
-  agreementMadeExact: (old: string, now: string) =>
-    `Changed ${old} to ${now}, because an id, an amount to pay or a text must match exactly.`,
-  agreementChanged: (old: string, now: string) => `Changed ${old} to ${now}, which suits the value as it is now used.`,
+  agreementMadeExact: (old: string, now: string, source: string) =>
+    `Changed ${old} to ${now} for ${source}, because an id, an amount to pay or a text must match exactly.`,
+  agreementChanged: (old: string, now: string, source: string) =>
+    `Changed ${old} to ${now} for ${source}, which suits the value as it is now used.`,
+  checksReleased: (reader: string, checks: string) =>
+    `${reader} no longer requires that ${checks}, because that could refuse the event that you wait for.`,
   wireRemoved: (port: string, brick: string) => `Removed the wire to “${port}”, which ${brick} no longer has.`,
   wireAdded: (source: string, port: string, brick: string) => `Connected ${source} to “${port}” of ${brick}.`,
 }

@@ -141,6 +141,6 @@ function typeOf({ value: { as, unit }, rows }: Confirmed): string {
 
 const cardRows = (confirmed: Confirmed) => [
   { label: 'Read as', value: typeOf(confirmed) },
-  ...(confirmed.time ? [{ label: 'Time', value: confirmed.time.paths.map(fieldName).join(' ') }] : []),
+  ...(confirmed.time ? [{ label: 'Dated by', value: confirmed.time.paths.map(fieldName).join(' ') }] : []),
   ...(confirmed.when ? [{ label: 'When', value: describeTexts(confirmed.when) }] : []),
 ]

@@ -27,6 +27,10 @@ export interface Decision<Config> {
   outputs: Readonly<Record<string, unknown>>
   /** Formats the value at an input. Returns undefined if none has arrived there. */
   showInput(port: string): string | undefined
+  /** Names the value at an input, if it has a name. */
+  nameInput(port: string): string | undefined
+  /** Whether the workflow has several values, so that a value alone does not say which one is meant. */
+  hasSeveralValues: boolean
   /** Formats a typed text as a value of an input’s type. */
   showTyped(port: string, text: string): string
 }

@@ -47,3 +47,6 @@ export function describeFinding({ field, down, node, value, expected }: Finding)
   if (expected === null) return `${effect}, which it does not in the clean run`
   return expected === value ? `${effect} as if the data were current` : `${effect} instead of ${excerpt(expected, value, MAX_VALUE_LENGTH)}`
 }
+
+/** The reason of an inconclusive test whose workflow does nothing with today’s data. */
+export const NOTHING_HAPPENS = 'The clean run writes and sends nothing, so the path to the chain was not tested.'

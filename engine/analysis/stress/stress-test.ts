@@ -9,7 +9,7 @@ import type { DryRunOverrides } from '../dry-run/dry-options'
 import { type Case, isCorruptible, isFinal, type Target } from './cases'
 import { resultsOf } from './compare'
 import { confirmedReadersOf } from './confirmed-readers'
-import { summarizeStress } from './describe'
+import { NOTHING_HAPPENS, summarizeStress } from './describe'
 import { findGaps, type Gap } from './gaps'
 import { comparisonFixesOf } from './guards/compare-sources'
 import { findGuards } from './guards/find-guards'
@@ -183,7 +183,7 @@ const warningsOf = ({ traces }: Run): string[] =>
   })
 
 function whyInconclusive(clean: Run, targets: readonly Target[], gaps: readonly Gap[]): string | undefined {
-  if (resultsOf(clean).length === 0) return 'The clean run writes and sends nothing, so the path to the chain was not tested.'
+  if (resultsOf(clean).length === 0) return NOTHING_HAPPENS
   if (!targets.some(isCorruptible)) return 'The clean run’s result depends on no field of a response, so there was no value to corrupt.'
   return gaps.find(({ isBlind }) => isBlind)?.note
 }

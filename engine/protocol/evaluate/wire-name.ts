@@ -54,3 +54,7 @@ export function wireName(wire: Wire, plan: readonly BundleStep[], catalogue: Cat
   if (ownName || port === 'price') return ownName || port
   return step.id.replace(/-?\d+$/, '') === step.brick ? 'the value' : step.id
 }
+
+/** Returns the step that made the value on a wire, before the steps that only agree on it, check it or round it. */
+export const wireOrigin = (wire: Wire, plan: readonly BundleStep[], catalogue: Catalogue): Origin | undefined =>
+  indexPlan(plan, catalogue).originOf(wire)

@@ -53,7 +53,7 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
   omitsZoneField?: boolean
   /** Proposes no JSON inside texts, date in a title, newest entry, length of periods or current row, which the first readers lack. */
   isForFirstReaders?: boolean
-  /** Proposes no range, and a max age only if the response’s rows show how often the source publishes. */
+  /** Proposes no range, and a max age only if the response’s rows show how often the source publishes. Lists no unchecked texts. */
   omitsGuesses?: boolean
 }
 
@@ -85,7 +85,7 @@ export function proposeSource(
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
-    const given = { response, text, nowMs, omitsZoneField, isForFirstReaders }
+    const given = { response, text, nowMs, omitsZoneField, isForFirstReaders, listsUnchecked: !context.omitsGuesses }
     const { confirmed: proposed, rows } = proposeConfirmed(given, clicked, choices, proposal)
     proposal.rows = rows
     proposal.optionalQuestions.push(...askForExtraHour(proposed.time, choices))

@@ -24,11 +24,18 @@ import { proposePeriod } from './time/periods'
 import { describeTimeDoubts } from './time/time-doubts'
 import { describeUncheckedTexts } from './unchecked-texts'
 
-type Given = { response: OpenResponse; text: string; nowMs: number; omitsZoneField: boolean; isForFirstReaders: boolean }
+type Given = {
+  response: OpenResponse
+  text: string
+  nowMs: number
+  omitsZoneField: boolean
+  isForFirstReaders: boolean
+  listsUnchecked: boolean
+}
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
 export function proposeConfirmed(
-  { response, text, nowMs, omitsZoneField, isForFirstReaders }: Given,
+  { response, text, nowMs, omitsZoneField, isForFirstReaders, listsUnchecked }: Given,
   clicked: readonly Step[],
   choices: SourceChoices,
   findings: Findings,
@@ -120,7 +127,7 @@ export function proposeConfirmed(
   }
   findings.questions.push(...askAboutSeries(confirmed, choices, { source, row: readRow, rows: list?.rows ?? [], nowMs }))
   findings.doubts.push(...describeTimeDoubts(confirmed, choices, { source, row: readRow, rowCount: list?.rows.length ?? 0, nowMs }))
-  const unchecked = describeUncheckedTexts(source, confirmed, readRow)
+  const unchecked = listsUnchecked && describeUncheckedTexts(source, confirmed, readRow)
   if (unchecked) findings.doubts.push(unchecked)
   const opening = proposeOpening(response, text, confirmed, readRow)
   if (response.page && opening.html) {

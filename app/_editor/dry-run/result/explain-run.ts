@@ -75,7 +75,8 @@ function originOfSkip(step: RanStep, facts: RunFacts): RanStep {
 }
 
 /** Words a decision as its brick declares, or else by the brick’s name and its own explanation. */
-function describeDecision({ id, config, inputs, definition, trace }: RanStep, { typeOf }: RunFacts, nameOf: NameOf): string {
+function describeDecision({ id, config, inputs, definition, trace }: RanStep, facts: RunFacts, nameOf: NameOf): string {
+  const { typeOf, labelOf, hasSeveralValues } = facts
   const values = trace?.inputs ?? {}
   const inputType = (port: string) => inputs[port] && typeOf(inputs[port])
   // Two numbers that differ must not be rounded to the same text.
@@ -87,6 +88,8 @@ function describeDecision({ id, config, inputs, definition, trace }: RanStep, { 
     config,
     outputs: trace?.outputs ?? {},
     showInput: (port) => (values[port] === undefined ? undefined : showValue(values[port], inputType(port), numbers)),
+    nameInput: (port) => inputs[port] && labelOf(inputs[port]),
+    hasSeveralValues,
     showTyped(port, text) {
       if (isText(values[port], inputType(port))) return `“${text}”`
       return isNumberText(text) ? showValue(text, 'decimal', numbers) : text

@@ -8,6 +8,7 @@ import type { TriedValue } from '../../state/dry-run'
 import { runHere } from '../run-here'
 import { judgementLabel } from '../view'
 import { catalogue, graphOf, type Nodes, rainGraph } from '../workflows.fixture'
+import { leadingValueOf } from './leading-value'
 import { resultSentences } from './result-sentences'
 import { runFactsOf } from './run-facts'
 import { readTried, testedValuesOf, triedOutputs, withTried } from './tested-values'
@@ -19,7 +20,7 @@ async function explain(graph: Graph, trial: TriedValue[] = []) {
   const given = { pins: { fetch: { body: { rainfall_mm: 12.4, sky: 'clear' } } }, tried: triedOutputs(trial) }
   const request = { graph, committee: 4, seed: '1', faults: {}, sample: true, given }
   const result = await runHere(request, { origin: 'http://localhost', onStep() {} })
-  const facts = runFactsOf({ compiled, result }, catalogue)
+  const facts = runFactsOf({ graph, compiled, result }, catalogue)
   const writes = (result.report?.slots ?? []).flatMap(({ node, payload }) =>
     outputsOf(facts.steps.get(node), catalogue, payload).map((output): StepResultPart => ({ ...output, node, state: 'would' })),
   )
@@ -38,6 +39,24 @@ describe('the result of a dry run', () => {
   it('names the comparison that held a call back, or let it happen', async () => {
     expect(await sentencesOf(payout)).toEqual(['12.4 is not above 50, so nothing is called.'])
     expect(await sentencesOf(payout, rain('60'))).toEqual(['60 is above 50, so it would call payout().'])
+  })
+
+  it('gives a call’s arguments as the contract gets them', async () => {
+    const set: Nodes = { set: ['contract-write', { signature: 'setRain(int256 mm)', decimalsOf: { mm: 2 } }] }
+    expect(await sentencesOf(rainGraph(set, 'agree.value>set.mm'))).toEqual(['It would call setRain(1240).'])
+  })
+
+  it('names a tested value among several, and leads with the one that is written', async () => {
+    const more: Nodes = {
+      sky: ['json-select', { path: '$.sky', as: 'text' }],
+      a: ['identical'],
+      clear: ['condition', { operator: 'eq', right: 'clear' }],
+      feed: ['feed-write'],
+    }
+    const graph = rainGraph(more, 'fetch.body>sky.json sky.value>a.value a.value>clear.left clear.true>feed.run agree.value>feed.value')
+    const run = await explain(graph)
+    expect(run.sentences).toEqual(['sky (“clear”) equals “clear”, so it would write 12.4 to the feed.'])
+    expect(leadingValueOf({ ...run, graph }, catalogue)).toMatchObject({ value: '12.4', label: 'rainfall_mm' })
   })
 
   it('does not round a value to the one that it is compared with', async () => {
@@ -108,7 +127,7 @@ describe('a tried value', () => {
     const more: Nodes = { ...above, again: ['median'], feed: ['feed-write'] }
     const graph = rainGraph(more, 'agree.value>above.left above.true>feed.run rain.value>again.value again.value>feed.value')
     expect(testedValuesOf((await explain(graph)).facts)).toEqual([{ node: 'rain', port: 'value', type: 'decimal', value: '12.4' }])
-    expect(await sentencesOf(graph, rain('60'))).toEqual(['60 is above 50, so it would write 60 to the feed.'])
+    expect(await sentencesOf(graph, rain('60'))).toEqual(['rainfall_mm (60) is above 50, so it would write 60 to the feed.'])
   })
 
   it('is the amount of a price', async () => {

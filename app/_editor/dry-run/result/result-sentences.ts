@@ -1,7 +1,6 @@
 import { describeResult } from '@/app/_format/results/describe-result'
 import { outputsOf } from '@/app/_format/results/step-outputs'
-import type { Output } from '@/bricks/kit'
-import type { Catalogue } from '@/engine/core'
+import { type CallArgument, type Catalogue, formatArgument } from '@/engine/core'
 import type { StepResultPart } from '../../panel/dry-effects'
 import { describeLastStep, groupOutputs, type OutputGroup } from './explain-run'
 import type { RunFacts } from './run-facts'
@@ -31,13 +30,13 @@ export function resultSentences(input: SentenceInput): string[] {
   })
 }
 
-function describeActions({ steps }: OutputGroup, { parts, nameOf }: SentenceInput): string {
+function describeActions({ steps }: OutputGroup, { facts, parts, nameOf }: SentenceInput): string {
   const own = parts.filter(({ node }) => steps.some(({ id }) => id === node))
   const values = own.filter(({ kind }) => kind === 'value')
   const others = own.filter(({ kind }) => kind !== 'value')
   const described = [
     ...(values.length > 0 ? [`${describeResult(values)} to ${values.length === 1 ? 'the feed' : 'their feeds'}`] : []),
-    ...(others.length > 0 ? describeResult(others.map(withParentheses)).split(' · ') : []),
+    ...(others.length > 0 ? describeResult(others.map((part) => withArguments(part, others, facts))).split(' · ') : []),
   ]
   const phrases = described.map((phrase) => phrase.replace(/^Would /, ''))
   // A message that waits for a write which would revert has no part.
@@ -54,16 +53,28 @@ function describeOmissions({ steps }: OutputGroup, isOnlyGroup: boolean, { catal
     return `nothing is ${listOf([...participles], 'or') || PARTICIPLES.value}`
   }
   const phrases = steps.map((step) => {
-    const [output] = outputsOf(step, catalogue).map(withParentheses)
-    return output?.kind === 'action' ? `${output.verb} ${output.object}` : `run ${nameOf(step.id)}`
+    const [output] = outputsOf(step, catalogue)
+    if (output?.kind !== 'action') return `run ${nameOf(step.id)}`
+    const takesNothing = step.definition?.settle?.interface(step.config) === `${output.object}()`
+    return `${output.verb} ${output.object}${takesNothing ? '()' : ''}`
   })
   return `it would not ${listOf([...new Set(phrases)], 'or')}`
 }
 
-/** Writes the name of a called function as `payout()`. */
-function withParentheses<Part extends Output>(part: Part): Part {
-  const isFunction = part.kind === 'action' && part.verb === 'call' && /^[\w$]+$/.test(part.object)
-  return isFunction ? { ...part, object: `${part.object}()` } : part
+/** Writes a call with the arguments that the contract gets, such as `setTemperature(-435)`. */
+function withArguments(part: StepResultPart, parts: readonly StepResultPart[], facts: RunFacts): StepResultPart {
+  if (part.kind !== 'action' || part.verb !== 'call') return part
+  const call = facts.callsOf(part.node)[parts.filter(({ node }) => node === part.node).indexOf(part)]
+  return call?.name === part.object ? { ...part, object: `${call.name}(${call.args.map(showArgument).join(', ')})` } : part
+}
+
+/** An address and a 256-bit number are shown in full. */
+const MAX_ARGUMENT_LENGTH = 80
+
+function showArgument({ type, value }: CallArgument): string {
+  const text = formatArgument(value)
+  const shown = text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH)}…` : text
+  return type === 'string' ? `“${shown}”` : shown
 }
 
 const listOf = (items: readonly string[], word = 'and'): string =>

@@ -1,5 +1,16 @@
 import type { Brick } from '@/bricks/kit'
-import { type Catalogue, type Compiled, findBrick, type PortRef, type Step, type TraceView } from '@/engine/core'
+import {
+  type Catalogue,
+  type Compiled,
+  type DecodedCall,
+  describeCall,
+  expandGraph,
+  findBrick,
+  type PortRef,
+  type Step,
+  type TraceView,
+} from '@/engine/core'
+import { valueLabelOf } from '../../frequency/condition-subject'
 import type { CompletedDryRun } from '../../state/dry-run'
 import { traceOf } from '../trace-of'
 
@@ -13,14 +24,29 @@ export interface RanStep extends Step {
 export interface RunFacts {
   steps: ReadonlyMap<string, RanStep>
   typeOf: (output: PortRef) => string | undefined
+  /** What the user calls the value of an output. */
+  labelOf: (output: PortRef) => string | undefined
+  hasSeveralValues: boolean
+  /** The calls that a step would make, as its contract gets them. */
+  callsOf: (id: string) => DecodedCall[]
 }
 
-export function runFactsOf({ compiled, result }: Pick<CompletedDryRun, 'compiled' | 'result'>, catalogue: Catalogue): RunFacts {
+export function runFactsOf(
+  { graph, compiled, result }: Pick<CompletedDryRun, 'graph' | 'compiled' | 'result'>,
+  catalogue: Catalogue,
+): RunFacts {
   const steps = compiled.plan.steps.map((step): [string, RanStep] => [
     step.id,
     { ...step, definition: findBrick(catalogue, step.brick, step.version), trace: traceOf(result, step.id, undefined) },
   ])
-  return { steps: new Map(steps), typeOf: ({ node, port }) => compiled.types[`${node}.${port}`] }
+  const slots = result.report?.slots ?? []
+  return {
+    steps: new Map(steps),
+    typeOf: ({ node, port }) => compiled.types[`${node}.${port}`],
+    labelOf: (output) => valueLabelOf(output, expandGraph(graph).graph, catalogue),
+    hasSeveralValues: Object.values(result.agreed).flatMap((ports) => Object.keys(ports)).length > 1,
+    callsOf: (id) => slots.flatMap((slot) => (slot.node === id && describeCall(slot.interface, slot.payload)) || []),
+  }
 }
 
 export const isOutputStep = ({ kind }: Pick<Step, 'kind'>): boolean => kind === 'settle' || kind === 'effect'

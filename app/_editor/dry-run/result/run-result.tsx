@@ -3,7 +3,6 @@ import { FlaskConical, Play } from 'lucide-react'
 import { useMemo } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
-import { expandGraph, rowKeyOf } from '@/engine/core'
 import { dryRun } from '../../commands/dry-run'
 import { useRun, useShell } from '../../commands/use-run'
 import { useDryResult } from '../../panel/use-dry-result'
@@ -16,6 +15,7 @@ import { useEditor, useEditorStore } from '../../state/context'
 import type { CompletedDryRun, PartialRun, TriedValue } from '../../state/dry-run'
 import { dryRunPanelTexts as texts } from '../../texts/dry-run-panels'
 import { agreedValue, isOutdated, outcomeSentence } from '../view'
+import { leadingValueOf } from './leading-value'
 import { resultSentences } from './result-sentences'
 import { hasOutputs, type RunFacts, runFactsOf } from './run-facts'
 import { RunRefusal } from './run-refusal'
@@ -57,13 +57,14 @@ export function RunResult({ run }: { run: CompletedDryRun }) {
 }
 
 function AgreedFigure({ run, isStale }: { run: CompletedDryRun; isStale: boolean }) {
-  const format = useAgreedFormat(run)
-  const agreed = agreedValue(run.result)
+  const catalogue = useEditor((state) => state.catalogue)
+  const agreed = leadingValueOf(run, catalogue)
+  const format = useAgreedFormat(run, agreed)
   if (!agreed) return null
   const label = run.result.unverified?.includes(agreed.node) ? texts.pickedValue : texts.agreedValue
   return (
     <div className={cx('max-w-64', isStale && 'text-ink-3')}>
-      <p className="text-2xs text-ink-3">{[label, rowKeyOf(expandGraph(run.graph), agreed.node)].filter(Boolean).join(' · ')}</p>
+      <p className="text-2xs text-ink-3">{[label, agreed.label].filter(Boolean).join(' · ')}</p>
       <p data-testid="agreed-value">
         <LargePortValue value={agreed.value} {...format} />
       </p>

@@ -17,7 +17,8 @@ export function TryValues({ tested, trial, facts }: { tested: readonly TestedVal
   const shell = useShell()
   const nameOf = useStepName()
   function labelOf({ node, port }: TestedValue): string {
-    if (tested.length === 1) return texts.label
+    const label = facts.hasSeveralValues && tested.length === 1 && facts.labelOf({ node, port })
+    if (tested.length === 1) return label ? texts.labelFor(label) : texts.label
     const step = facts.steps.get(node)
     const hasSibling = tested.some((other) => other.node === node && other.port !== port)
     const detail = hasSibling ? port : step?.definition?.editor?.subtitle?.(step.config)

@@ -2,11 +2,20 @@ import { type Catalogue, type CompileResult, compile, type Graph } from '@/engin
 import { addAgreements } from './add-agreements'
 import { followPorts } from './follow-ports'
 import { provideTrigger, startSources } from './provide-trigger'
+import { releaseChecks } from './release-checks'
 import { reviseAgreements } from './revise-agreements'
 import type { Plumbed, PlumbingContext, PlumbingStep } from './step'
 
 /** Agreements are revised twice, because a reader that is routed through an existing one can call for another rule. */
-const STEPS: readonly PlumbingStep[] = [provideTrigger, startSources, followPorts, reviseAgreements, addAgreements, reviseAgreements]
+const STEPS: readonly PlumbingStep[] = [
+  provideTrigger,
+  startSources,
+  followPorts,
+  reviseAgreements,
+  addAgreements,
+  reviseAgreements,
+  releaseChecks,
+]
 
 /**
  * Completes an edit with the trigger, the agreements and the wires that it calls for. Only what the edit changed is acted on, so a gap that

@@ -52,7 +52,7 @@ function changeRule(graph: Graph, id: string, context: PlumbingContext): Plumbed
   const describe = brick.agreement?.isExact ? texts.agreementMadeExact : texts.agreementChanged
   return {
     graph: { ...graph, nodes: graph.nodes.map((one) => (one === node ? changed : one)) },
-    notices: [describe(labelOf(graph, id, catalogue), brick.title)],
+    notices: [describe(labelOf(graph, id, catalogue), brick.title, labelOf(graph, sourceOf(graph, id)?.node ?? id, catalogue))],
   }
 }
 

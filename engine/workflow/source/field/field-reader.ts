@@ -1,10 +1,13 @@
 import { fieldName } from '../../../../bricks/kit/confirmed/describe'
+import { formatPath, type Step, stepsOf } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import type { Location } from '../../../../bricks/kit/confirmed/source'
 import type { TextType } from '../../../../bricks/kit/confirmed/text-types'
 import type { Graph, GraphNode } from '../../graph/graph'
 import { proposeSource } from '../confirm-source'
+import { attempt, fieldsBelow } from '../fields'
 import { findReader } from '../find-reader'
+import { openResponse } from '../open-response'
 import { choicesOfReader } from '../reader-choices'
 import { readsOnly } from './propose-field'
 
@@ -17,9 +20,31 @@ export function findFieldReader(graph: Graph, source: string, text: string, loca
   })?.node
 }
 
-/** Names a value after its field, and after the row that has it, because several rows have a field of that name. */
-export function nameOfField({ value, rows }: Confirmed): string {
-  return [...Object.values(rows?.where ?? {}), fieldName(value.path)].join(' ')
+/** Field names that say nothing without the object that has them. */
+const GENERIC_NAME = /^(?:id|name|value|val|code|type|text|data|result|raw)$/i
+
+const keysOf = (steps: readonly Step[]): string[] => steps.filter((step) => typeof step === 'string')
+
+/**
+ * Names a value after the label of its row and the end of its path. The path is as long as it takes to say what the value is, and to tell
+ * it from the other fields of the response `text`: `total.value`, or `flight.status` beside another `status`.
+ */
+export function nameOfField({ value, rows }: Confirmed, text: string, nowMs: number): string {
+  const labels = Object.values(rows?.where ?? {})
+  const keys = keysOf(stepsOf(value.path))
+  const firstItem = (list: readonly unknown[]) => list.slice(0, 1).keys()
+  const fields = attempt(() => fieldsBelow(openResponse(text, {}, { nowMs }).source, [], undefined, firstItem)) ?? []
+  // The rows of an object have keys where this path has none, and the label already tells them apart.
+  const others = labels.length > 0 ? [] : fields.map(({ steps }) => keysOf(steps)).filter((other) => formatPath(other) !== formatPath(keys))
+  function isClear(length: number): boolean {
+    const end = keys.slice(-length)
+    const saysWhat = labels.length > 0 || end.some((key) => !GENERIC_NAME.test(key))
+    return saysWhat && !others.some((other) => formatPath(other.slice(-length)) === formatPath(end))
+  }
+  const length = keys.map((_, at) => at + 1).find(isClear) ?? keys.length
+  const own = fieldName(value.path)
+  const ownLength = own.startsWith(`${keys.at(-2)}.`) ? 2 : 1
+  return [...labels, [...keys.slice(-length, -ownLength), own].join('.')].join(' ')
 }
 
 /** Returns the setting that gives a confirmed text its type, where the reader has one. */
