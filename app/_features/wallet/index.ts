@@ -1,7 +1,7 @@
 export { THROWAWAY, type WalletAccount, walletTitle } from './account'
 export { AccountButton, AccountName, entriesOf, useLocalMode } from './account-button'
 export { AccountDots } from './account-dots'
-export { OtherWallets } from './other-wallets'
+export { hasWallet, OtherWallets } from './other-wallets'
 export { signAct, signText } from './sign'
 export { useWallet, type Wallet, type WalletState } from './wallet-store'
 export { useWalletRequest, WalletWait } from './wallet-wait'

@@ -5,10 +5,15 @@ import { POLKADOT, walletIdOf } from './account'
 import { walletTexts } from './texts'
 import { useWallet, type Wallet } from './wallet-store'
 
+const hasPolkadotWallet = (): boolean => Object.keys(globalThis.window?.injectedWeb3 ?? {}).length > 0
+
+/** Whether the browser has a wallet, connected or not. */
+export const hasWallet = ({ evmWallets }: Wallet): boolean => evmWallets.length > 0 || hasPolkadotWallet()
+
 /** Lists the wallets that show no account yet. It is empty in a browser with only one, which Connect wallet reaches. */
 export function otherWalletsOf({ evmWallets, accounts }: Wallet): { id: string; label: string }[] {
   if (evmWallets.length === 0) return []
-  const polkadot = Object.keys(window.injectedWeb3 ?? {}).length > 0 ? [{ source: POLKADOT, title: walletTexts.polkadot }] : []
+  const polkadot = hasPolkadotWallet() ? [{ source: POLKADOT, title: walletTexts.polkadot }] : []
   const all = [...polkadot, ...evmWallets]
   const others = all.length > 1 ? all.filter(({ source }) => !accounts.some((account) => walletIdOf(account) === source)) : []
   return others.map(({ source, title }) => ({ id: source, label: walletTexts.use(title) }))

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { type Graph, graphSchema, type StressResult } from '@/engine/core'
+import { type Graph, graphSchema, NOTHING_HAPPENS, type StressResult } from '@/engine/core'
 import { ChecksLine } from './checks-line'
 import { describeStress, useStressCheck } from './stress-check'
 
@@ -50,6 +50,11 @@ it('says “passed” only of a complete stress test that nothing got through, a
     status: 'no findings',
     note: 'The stress test did not cover old data.',
   })
+  expect(statusOf({ verdict: 'inconclusive', reason: NOTHING_HAPPENS })).toMatchObject({
+    tone: 'neutral',
+    note: expect.stringContaining('condition'),
+  })
+  expect(statusOf({ verdict: 'inconclusive', reason: 'It fails.' })).toMatchObject({ tone: 'warn', note: 'It fails.' })
   const cause = { node: 'limit', reason: '12 is below 16.', remedy: 'Remove it.' }
   const crash = (outcome: 'missed' | 'held', providers: number) =>
     statusOf({ verdict: 'safe', events: [{ event: 'crash', sources: [], providers, node: 'feed', value: '80', outcome, cause }] })

@@ -1,7 +1,7 @@
 'use client'
 import { useState } from 'react'
 import type { Tone } from '@/app/_ui/display/badge'
-import { type Graph, groupEvents, unsafeMethodOf } from '@/engine/core'
+import { type Graph, groupEvents, NOTHING_HAPPENS, unsafeMethodOf } from '@/engine/core'
 import { stressTexts } from '../../stress/texts'
 import { type StressState, useStressTest } from '../../stress/use-stress-test'
 import { Check, CheckNote } from './check'
@@ -42,7 +42,7 @@ interface StressStatus {
   tone: Tone
   status: string
   sentence?: string
-  /** Which true events are not followed, and what was left out. A missing result has a note only if its reason cannot be opened. */
+  /** Which true events are not followed, and what was left out. For a missing result, it has the reason. */
   note?: string | undefined
 }
 
@@ -53,14 +53,15 @@ export function describeStress(test: StressState, canOpen: boolean): StressStatu
     const sentence = `${stressTexts.failed}. ${test.problem.detail}`
     return { tone: 'warn', status: texts.stressIs.inconclusive, sentence, note: canOpen ? undefined : sentence }
   }
-  const { verdict, incomplete, summary, untested, events } = test.result
+  const { verdict, incomplete, summary, untested, events, reason } = test.result
+  if (reason === NOTHING_HAPPENS) return { tone: 'neutral', status: texts.stressIs.idle, sentence: summary, note: texts.stressIdle }
   // Holding what only one provider shows is the intended guard, so it gets a note and no warning.
   const isMissing = events.some(({ outcome, providers }) => outcome === 'missed' || (outcome === 'held' && providers > 1))
   const outcome = verdict !== 'safe' ? verdict : isMissing ? 'missed' : incomplete ? 'incomplete' : verdict
   const notes: Partial<Record<typeof outcome, string | undefined>> = {
     incomplete: untested && texts.untested(untested),
     missed: untested && texts.untested(untested),
-    inconclusive: canOpen ? undefined : summary,
+    inconclusive: reason ?? summary,
   }
   const [first] = groupEvents(events)
   const note = [first && `${first.rows[0]?.effect} ${first.title}. ${first.remedy}`, notes[outcome]].filter(Boolean).join(' ')

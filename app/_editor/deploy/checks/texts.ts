@@ -27,8 +27,11 @@ export const checkTexts = {
     reached: 'bad data gets through',
     missed: 'misses true events',
     inconclusive: 'no result',
+    idle: 'not tested',
     'no-sources': 'no sources',
     incomplete: 'no findings',
   },
+  stressIdle:
+    'With today’s data, the workflow writes and sends nothing, as is normal while its condition is false. So the stress test has no write to check.',
   untested: (subjects: readonly string[]) => `The stress test did not cover ${subjects.join(', or ')}.`,
 } as const

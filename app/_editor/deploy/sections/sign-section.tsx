@@ -1,5 +1,15 @@
 import { ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-react'
-import { AccountDots, entriesOf, OtherWallets, THROWAWAY, useLocalMode, useWallet, WalletWait, walletTitle } from '@/app/_features/wallet'
+import {
+  AccountDots,
+  entriesOf,
+  hasWallet,
+  OtherWallets,
+  THROWAWAY,
+  useLocalMode,
+  useWallet,
+  WalletWait,
+  walletTitle,
+} from '@/app/_features/wallet'
 import { walletTexts } from '@/app/_features/wallet/texts'
 import { Button } from '@/app/_ui/controls/button'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -54,6 +64,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
     : { ...deployTexts, action: upgrade ? deployTexts.upgradeAction : deployTexts.action }
   const busy = stage.phase === 'signing' || stage.phase === 'sending'
   const problem = stage.phase === 'failed' ? stage.problem : undefined
+  const suggestsThrowaway = local && isTrial && !hasWallet(wallet)
   const revokedAccount = account && wallet.isGone ? account : undefined
   return (
     <>
@@ -110,7 +121,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
       ) : (
         <>
           <Button
-            variant={local && isTrial ? 'secondary' : 'primary'}
+            variant={suggestsThrowaway ? 'secondary' : 'primary'}
             size="lg"
             className="w-full"
             icon={<WalletIcon size={16} aria-hidden="true" />}
@@ -124,7 +135,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
           {local && (
             <>
               <Button
-                variant={isTrial ? 'primary' : 'secondary'}
+                variant={suggestsThrowaway ? 'primary' : 'secondary'}
                 size="lg"
                 className="w-full"
                 icon={<KeyRound size={16} aria-hidden="true" />}
