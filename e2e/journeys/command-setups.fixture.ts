@@ -137,7 +137,7 @@ export const setups = {
   broken: async (page: Page) => {
     await setups.wire(page)
     await page.keyboard.press('Delete')
-    await expect(page.getByText(/\d problem/).first()).toBeVisible()
+    await expect(page.getByRole('button', { name: /^Next, in / })).toBeVisible()
   },
   ran: async (page: Page) => {
     await setups.deviation(page)

@@ -65,7 +65,7 @@ test('a user enters the three weights, deploys, and reads 5000, 3000 and 2000 ba
     await page.getByRole('button', { name: 'From an ABI' }).click()
     const file = { name: 'output.json', mimeType: 'application/json', buffer: Buffer.from(basket.compilerOutput) }
     await page.getByLabel('Choose a file').setInputFiles(file)
-    await page.getByRole('combobox', { name: 'Contract', exact: true }).click()
+    await page.getByRole('combobox', { name: 'Contract in this ABI' }).click()
     await page.getByRole('option', { name: 'Basket.sol:Basket' }).click()
     await page.getByRole('button', { name: /^setWeights/ }).click()
   })

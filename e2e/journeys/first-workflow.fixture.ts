@@ -26,7 +26,7 @@ export async function buildRainPayout(page: Page, label: (name: string) => strin
   await expect(brick(page, 'rainfall_mm')).toBeVisible()
 
   await add('Condition')
-  await expect(page.getByRole('textbox', { name: 'Compare to' })).toBeFocused()
+  await expect(page.getByRole('textbox', { name: 'Compared with' })).toBeFocused()
   await page.keyboard.type('50')
 
   await add('Contract write')

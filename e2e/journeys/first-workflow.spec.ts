@@ -32,7 +32,7 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
   const button = (name: string) => page.getByRole('button', { name: label(name), exact: true }).first()
   const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
   const countPayouts = () => chain.readContract({ address: SAMPLE_CONSUMERS.payout, abi, functionName: 'payoutCount' })
-  const threshold = page.getByRole('textbox', { name: 'Compare to' })
+  const threshold = page.getByRole('textbox', { name: 'Compared with' })
 
   await Promise.all([page.waitForResponse(/\/api\/v1\/workflows\?/), page.goto('/')])
   const red = await watchForRed(page)

@@ -81,7 +81,7 @@ export const widgetTexts = {
     file: 'Choose a file',
     fileKinds: 'An artifact, a compiler’s output or an explorer’s reply',
     tooLarge: (name: string, megabytes: number) => `${name} is larger than ${megabytes} MB. Choose the artifact of one contract.`,
-    contract: 'Contract',
+    contract: 'Contract in this ABI',
     chooseContract: (count: number) => `Choose one of ${count} contracts`,
     unnamed: (nth: number) => `ABI ${nth}`,
     filter: 'Filter by name',

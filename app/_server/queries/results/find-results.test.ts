@@ -6,8 +6,8 @@ import * as symbols from './token-symbols'
 
 test('a result is cached only once its run has ended, and until its next event', async () => {
   const none = { findMany: async () => [] }
-  const row = { id: 'cached', status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0 }
-  const db = { $queryRaw: async () => [row], settlement: none, effect: none, event: none, drawing: { findUnique: async () => null } }
+  const row = { id: 'cached', status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0, deploymentId: 'd', version: 1 }
+  const db = { $queryRaw: async () => [row], settlement: none, effect: none, event: none }
   let reads = 0
   vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map())
   vi.spyOn(results, 'resultOfRun').mockImplementation(() => ({ result: ++reads }))
@@ -26,8 +26,17 @@ test('a result is cached only once its run has ended, and until its next event',
 test('the missing symbols of cached results are awaited together', async () => {
   const none = { findMany: async () => [] }
   const runs = ['a', 'b', 'c'].map((id) => ({ id, lastSeq: 1, endedMs: 5n }))
-  const rows = runs.map(({ id }) => ({ id, status: 'settled', reason: '', isEnded: true, bundleId: 'b', heldRows: 0 }))
-  const db = { $queryRaw: async () => rows, settlement: none, effect: none, event: none, drawing: { findUnique: async () => null } }
+  const rows = runs.map(({ id }) => ({
+    id,
+    status: 'settled',
+    reason: '',
+    isEnded: true,
+    bundleId: 'b',
+    heldRows: 0,
+    deploymentId: 'd',
+    version: 1,
+  }))
+  const db = { $queryRaw: async () => rows, settlement: none, effect: none, event: none }
   vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map())
   vi.spyOn(results, 'resultOfRun').mockReturnValue({ result: 'Paid' })
   const find = vi.spyOn(symbols, 'findTokenSymbols').mockResolvedValue({ missing: 1 })
