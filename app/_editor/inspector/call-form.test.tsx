@@ -46,7 +46,7 @@ it('offers a value once, after its agreement', () => {
   builder.wire('json-select.value', 'contract-write.low')
   const { compiled, catalogue } = builder.state()
   const choices = valueChoices(builder.graph(), compiled.views, catalogue, { node: 'contract-write', port: 'temperature' })
-  expect(choices[0]).toMatchObject({ name: 'a', from: { node: 'median', port: 'value' } })
+  expect(choices[0]).toMatchObject({ name: 'a', from: { node: 'auto-agree', port: 'value' } })
   expect(choices.filter(({ name }) => name === 'a')).toHaveLength(1)
 })
 
