@@ -1,7 +1,7 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
 import { checkComparedText, withoutOptional } from '../kit/comparison'
 import { checkTypedText } from '../kit/typed-text'
-import { type ConditionConfig, isOrder, takesRight, type Version3Config } from './config'
+import { type ConditionConfig, isOrder, type Operator, takesRight, type Version3Config } from './config'
 
 const isAmount = ({ kind }: WireType): boolean => kind === 'decimal' || kind === 'price'
 
@@ -24,6 +24,17 @@ export function checkEntered({ operator, right }: Version3Config, inputs: InputT
 export function checkCondition({ operator, right, ss58 }: ConditionConfig, inputs: InputTypes): ConfigIssue[] {
   if (!inputs.left) return []
   const left = withoutOptional(inputs.left)
+  const misfits = checkOperator(operator, left)
+  if (misfits.length > 0 || !takesRight(operator)) return misfits
+  if (inputs.right) return checkWires(left, withoutOptional(inputs.right))
+
+  const issues = checkComparedText('right', isOrder(operator) ? left : inputs.left, right, { ss58, code: 'bad_condition' })
+  const isNumberBesideDate = issues.length > 0 && left.kind === 'decimal' && checkTypedText('right', { kind: 'time' }, right).length === 0
+  return isNumberBesideDate ? [needsTimeUnit('left')] : issues
+}
+
+/** Reports an operator that does not apply to a type. */
+export function checkOperator(operator: Operator, left: WireType): ConfigIssue[] {
   if (!takesRight(operator)) {
     if (left.kind === 'bool' || left.kind === 'json') return []
     return badCondition('operator', `A ${left.kind} value cannot be true or false. Choose an operator that compares it with another value.`)
@@ -31,11 +42,7 @@ export function checkCondition({ operator, right, ss58 }: ConditionConfig, input
   const hasOrder = isAmount(left) || left.kind === 'time' || left.kind === 'json'
   if (isOrder(operator) && !hasOrder)
     return badCondition('operator', `A ${left.kind} value cannot be ordered. Use “equals” or “differs from”.`)
-  if (inputs.right) return checkWires(left, withoutOptional(inputs.right))
-
-  const issues = checkComparedText('right', isOrder(operator) ? left : inputs.left, right, { ss58, code: 'bad_condition' })
-  const isNumberBesideDate = issues.length > 0 && left.kind === 'decimal' && checkTypedText('right', { kind: 'time' }, right).length === 0
-  return isNumberBesideDate ? [needsTimeUnit('left')] : issues
+  return []
 }
 
 function checkWires(left: WireType, right: WireType): ConfigIssue[] {

@@ -3,6 +3,7 @@ import { checkCondition, checkEntered, ENTER_VALUE } from './check'
 import { OPERATORS, takesRight, type Version3Config, version3Config } from './config'
 import { decide } from './decide'
 import { describeDecision } from './describe-decision'
+import { fittingOperators, proposeOperator } from './fit-operator'
 import { conditionFlow } from './flow'
 import { valueTestOf } from './value-test'
 
@@ -58,6 +59,9 @@ export const condition = defineBrick({
       { terms: ['=', '=='], settings: { operator: 'eq' } },
     ],
     initialSettings: { right: null },
+    fittingOptions: (inputs) => ({ operator: fittingOperators(inputs) }),
+    proposedOptions: (config, inputs) => ({ operator: proposeOperator(config, inputs) }),
+    ignoredInputs: ({ operator }) => (takesRight(operator) ? [] : ['right']),
     describeMissing: () => ENTER_VALUE,
     subtitle: describe,
   },

@@ -12,7 +12,7 @@ it('passes every value until the engine reports a write, and none afterwards', a
   ])
   const later = await runBrick(once, { inputs: { value: '3' }, state: once.state?.afterWrite?.(runs[1]?.state ?? null, 0) ?? null })
   expect([later.outputs, later.remembered]).toEqual([{}, undefined])
-  expect(later.reasons).toEqual([expect.stringContaining('already been written')])
+  expect(later.reasons).toEqual([expect.stringContaining('already been done once')])
 })
 
 it('signals without a value, and continues from the state of version 1', async () => {

@@ -6,7 +6,8 @@ const config = z.object({
   rearm: z.boolean().optional().meta({
     title: 'Again after the condition was false',
     widget: 'toggle',
-    description: 'Continues once each time the condition becomes true. A failed run or a missing value does not count as false.',
+    description:
+      'Off: it never continues a second time. On: it continues once each time the condition becomes true. A failed run or a missing value does not count as false.',
   }),
 })
 
@@ -40,7 +41,7 @@ const once = defineBrick({
   editor: { subtitle: ({ rearm }) => (rearm ? 'Each time it becomes true' : 'Never a second time') },
   execute({ config, inputs: { value }, state, remember, explain }) {
     if (state === WRITTEN) {
-      explain(describeDone(config.rearm, value !== undefined))
+      explain(config.rearm ? 'this was already done, and the condition has not been false since' : 'this has already been done once')
       return {}
     }
     remember(PASSED)
@@ -48,10 +49,5 @@ const once = defineBrick({
     return { ...(value !== undefined && { value }), pass: true }
   },
 })
-
-function describeDone(rearms: boolean | undefined, hasValue: boolean): string {
-  if (rearms) return 'This was already done when the condition became true. It is done again once the condition has been false.'
-  return hasValue ? 'The value has already been written or sent once.' : 'This has already been done once.'
-}
 
 export default { ...once, earlier: [v1] }

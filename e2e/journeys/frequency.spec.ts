@@ -47,7 +47,7 @@ test('a new message under a schedule is asked how often it happens, also after a
   await expect(brick(page, 'Notify')).toContainText('not chosen yet')
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   const question = page.getByRole('radiogroup', { name: 'How often?' })
-  await expect(question.getByRole('radio')).toHaveCount(3)
+  await expect(question.getByRole('radio')).toHaveCount(4)
   await expect(question.getByRole('radio', { checked: true })).toHaveCount(0)
   await question.getByRole('radio', { name: 'Each time the condition becomes true' }).click()
   await expect(bricksCalled(page, 'Only once')).toHaveCount(1)

@@ -50,10 +50,11 @@ export function planWire(graph: Graph, catalogue: Catalogue, wire: Wire): WirePl
   const isExclusive = !wanted.some(canHold)
   const both = isExclusive ? undefined : bestChaining({ graph, catalogue, before, wanted }, wire, old)
   if (both?.affected.length === 0) return { kind: 'chain', graph: both.graph, old }
-  // No answer may let a call bypass its own Only once, so the question is about the signal before that brick.
-  const isOnlyOnce = before.bricks.get(old.node)?.brick.state?.writesOnce === true
+  // No answer may let a call bypass its own Only once or Dedupe, so the question is about the signal before that brick.
+  const { writesOnce, storedKeys } = before.bricks.get(old.node)?.brick.state ?? {}
+  const limitsRepeats = writesOnce === true || storedKeys !== undefined
   const isOwn = graph.wires.every((other) => other.from.node !== old.node || other.to.node === to.node)
-  const asksEarlier = isOnlyOnce && isOwn && !reaches(graph, old.node, from.node)
+  const asksEarlier = limitsRepeats && isOwn && !reaches(graph, old.node, from.node)
   const earlier = asksEarlier ? planWire(graph, catalogue, { from, to: { node: old.node, port: 'run' } }) : undefined
   if (earlier?.kind === 'ask') return { ...earlier, target: to.node }
   return { kind: 'ask', target: to.node, wire, old, isExclusive, both }

@@ -4,7 +4,7 @@ import { setNamed } from './config'
 import { connect } from './nodes'
 
 /**
- * Completes a brick that was just wired, where its defaults cannot work with that wire. A Condition on a boolean tests “is true”. A Max age
+ * Completes a brick that was just wired, where its defaults cannot work with that wire. A Max age
  * after a CSV column gets the time of that row. An Answer gets the trigger’s request and protocol. Safe calls after a list pays
  * each item, and a message after it is its summary.
  */
@@ -22,11 +22,6 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
   if (node?.brick === 'notify' && node.config.message === undefined) {
     const from = sourceOf(id, 'value')
     return from?.port === 'summary' && nodeOf(from.node)?.brick === 'safe-calls' ? setNamed(graph, id, 'message', '{{value}}').graph : graph
-  }
-  if (node?.brick === 'condition') {
-    const left = sourceOf(id, 'left')
-    const isBoolean = left && views[left.node]?.outputs[left.port] === 'bool'
-    return isBoolean && node.config.operator === undefined ? setNamed(graph, id, 'operator', 'is_true').graph : graph
   }
   const csv = node?.brick === 'max-age' && !sourceOf(id, 'time') ? nodeOf(sourceOf(id, 'value')?.node) : undefined
   if (csv?.brick !== 'csv' || !csv.config.column) return graph

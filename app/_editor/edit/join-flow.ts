@@ -7,6 +7,8 @@ import { placeWired } from './layout/place-next'
 import { connect, type Edit, moveNodes } from './nodes'
 import { spliceExistingNode, splicePortsOfNode } from './splice'
 
+const BESIDE_WRITE_PX = 264
+
 /** An edit that adds a brick, and the brick that it now follows. */
 type Joined = Edit & { after?: string }
 
@@ -19,7 +21,8 @@ export function joinFlow(context: GraphContext, id: string, selected: string | u
   const { graph } = context
   const brick = brickAt(context, id)
   const anchor = brick && (selected ?? looseEndFor(context, id, brick))
-  if (!brick || anchor === undefined) return { graph }
+  if (!brick) return { graph }
+  if (anchor === undefined) return placeNearWrite(context, id, brick)
   const follow = (origin: WireOrigin = { node: anchor }) => joinAfter(context, id, brick, origin)
   if (!isOutput(brickAt(context, anchor))) return follow()
   if (isOutput(brick)) {
@@ -29,6 +32,14 @@ export function joinFlow(context: GraphContext, id: string, selected: string | u
   }
   if (!graph.wires.some(({ to }) => to.node === anchor)) return joinBeforeUnwired(context, id, brick, anchor)
   return spliceBefore(context, id, anchor) ?? joinBeforeStarted(context, id, brick, anchor) ?? follow()
+}
+
+/** A brick that decides will be wired before a write or message, so it waits to the left of the newest one. */
+function placeNearWrite(context: GraphContext, id: string, brick: Brick): Joined {
+  const { graph } = context
+  const write = graph.nodes.findLast((node) => isOutput(brickAt(context, node.id)))
+  if (!write || !hasKind(brick, 'flow', 'state')) return { graph }
+  return { graph: moveNodes(graph, new Map([[id, { x: write.position.x - BESIDE_WRITE_PX, y: write.position.y }]])).graph }
 }
 
 function joinAfter(context: GraphContext, id: string, brick: Brick, origin: WireOrigin): Joined {

@@ -92,9 +92,9 @@ export function summariseGraph(
     const call = branch.find(({ id }) => answers?.has(id))
     const answer = call && answers?.get(call.id)
     if (!call || !answer || call.phrase === '') return { acts: join(phrases(branch)) }
-    // The answer already says what Only once does.
-    const stated = answer.kind === 'once' || answer.kind === 'on_change' ? answer.governors : []
-    const others = branch.filter((step) => step !== call && !(stated.includes(step.id) && step.brick.state?.writesOnce))
+    // The answer already says what Only once or Dedupe does.
+    const stated = answer.kind === 'governed' ? [] : answer.governors
+    const others = branch.filter((step) => step !== call && !(stated.includes(step.id) && (answer.key || step.brick.state?.writesOnce)))
     const condition = conditionOf(call)
     const frequency = answerPhrase(answer, isCondition(condition))
     if (call === last && isCondition(condition) && phrases(others).length === 0) return { condition, acts: `${call.phrase}, ${frequency}` }

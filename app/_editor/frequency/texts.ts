@@ -4,12 +4,20 @@ export const frequencyTexts = {
   options: {
     every_run: 'In every run',
     on_change: 'Each time the condition becomes true',
+    per_value: 'Once for each new value of …',
     once: 'Only once',
   },
+  keyLabel: 'Value that must be new',
+  needsValue: 'Connect a value to this brick first, such as an id. The workers must agree on it exactly.',
+  cannotCountValues: 'This is not possible beside the other writes and filters of this workflow.',
+  capacityHint: (capacity: number) => `Never again for any of the last ${capacity} values.`,
+  ignoredValue:
+    'Only once does not compare this value: a new one does not let it continue again. To act once for each id, select the call or message and choose “Once for each new value of …”. Otherwise, remove the wire to “Value”.',
   governedOption: (by: string) => `As often as ${by} allows`,
   hints: {
     every_run: 'It repeats for as long as the workflow runs.',
     on_change: 'Again only after the condition has been false.',
+    per_value: 'For example, once for each invoice id.',
     once: 'Never again after the first time.',
   },
   conditionalHint: 'It repeats for as long as the condition holds.',
@@ -24,6 +32,7 @@ export const frequencyTexts = {
     every_run: 'every run',
     on_change: 'on becoming true',
     once: 'only once',
+    per_value: (key: string) => `once per ${key}`,
     governed: (by: string) => `set by ${by}`,
   },
   phrases: {
@@ -34,6 +43,7 @@ export const frequencyTexts = {
     whenThatBecomesTrue: 'each time that becomes true',
     on_change: 'each time its condition becomes true',
     once: 'only once',
+    per_value: (key: string) => `once for each new value of ${key}`,
     governed: (by: string) => `as often as ${by} allows`,
   },
   sheetTitle: 'How often',

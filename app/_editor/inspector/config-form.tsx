@@ -24,6 +24,7 @@ import { editorTexts } from '../texts'
 import { ContractField } from './contract-field'
 import { DecimalsFields, useDecimalsEntries } from './decimals-fields'
 import { fieldMessages } from './field-messages'
+import { withFittingOptions } from './fitting-options'
 import { ProblemFixes } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
@@ -64,7 +65,9 @@ export function ConfigForm({ node, brick, diagnostics, afterFunction }: ConfigFo
   const hasNothingToScale = (name: string) => name === brick.editor?.decimals?.setting && decimalsEntries.length === 0
   const applies = (name: string) => isFieldRelevant(brick, node.config, name) && !replaced.includes(name) && !hasNothingToScale(name)
   // A field with a diagnostic is always shown, even if other settings or a wire make it irrelevant.
-  const shown = formFields(brick).filter(({ name }) => applies(name) || diagnostics.some(({ path }) => isWithin(path, name)))
+  const shown = formFields(brick)
+    .filter(({ name }) => applies(name) || diagnostics.some(({ path }) => isWithin(path, name)))
+    .map((field) => withFittingOptions(field, brick, node, inputs))
   // A source’s confirmation replaces the other settings, so it comes first.
   const fields = shown.toSorted((a, b) => Number(b.name === 'confirmed') - Number(a.name === 'confirmed'))
   const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'

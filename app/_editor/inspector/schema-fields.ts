@@ -66,6 +66,8 @@ const fieldSchema: z.ZodType<FieldSchema> = z.lazy(() =>
 
 /** One field of a brick’s form. */
 export interface FormField {
+  /** The options that a select lists, if not all of them apply. */
+  offered?: readonly string[] | undefined
   name: string
   schema: FieldSchema
   widget: Widget

@@ -1,3 +1,4 @@
+import { readSettings } from '@/bricks/kit'
 import {
   type Catalogue,
   type CompileResult,
@@ -9,9 +10,11 @@ import {
   type NodeView,
 } from '@/engine/core'
 import { withoutExamplePorts } from '../catalogue/fixed-ports'
+import { findIdleConditions } from '../conditions/idle-conditions'
 import { findImpossibleWrites } from '../conditions/impossible-writes'
 import { type ReadyPart, readyPartOf } from '../dry-run/ready-part'
 import { type Answers, answersOf, openQuestionsOf, withAnswerRows } from '../frequency/answers'
+import { findIgnoredValues } from '../frequency/ignored-values'
 import { findOpenDecimals } from './open-decimals'
 import { listProblems, type Problem } from './problems'
 
@@ -36,7 +39,7 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   const views: Record<string, NodeView> = {}
   for (const node of graph.nodes) {
     const { id } = node
-    const view = shownView(node, result.nodes[id], catalogue)
+    const view = withoutIgnoredInputs(node, shownView(node, result.nodes[id], catalogue), catalogue)
     const previousView = before?.views[id]
     const empty = view && Object.keys(view.inputs).length === 0 && Object.keys(view.outputs).length === 0
     const broken = empty && result.diagnostics.some(({ node, severity }) => node === id && severity === 'error')
@@ -45,8 +48,15 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   }
   const ready = readyPartOf(graph, catalogue, result)
   const answers = answersOf(graph, catalogue)
-  const findings = [...result.diagnostics, ...findOpenDecimals(graph, catalogue, views, result.diagnostics)]
-  const problems = listProblems(graph, catalogue, findings, [...findImpossibleWrites(graph, catalogue), ...openQuestionsOf(answers)])
+  const idle = findIdleConditions(graph, catalogue)
+  const diagnostics = result.diagnostics.filter(({ code, node }) => code !== 'unused_result' || !idle.some((step) => step.node === node))
+  const findings = [...diagnostics, ...findOpenDecimals(graph, catalogue, views, result.diagnostics)]
+  const problems = listProblems(graph, catalogue, findings, [
+    ...idle,
+    ...findIgnoredValues(graph, catalogue),
+    ...findImpossibleWrites(graph, catalogue),
+    ...openQuestionsOf(answers),
+  ])
   return withProblems({ result, ready, views: withAnswerRows(views, answers), answers }, problems)
 }
 
@@ -70,6 +80,15 @@ function shownView({ brick: id, version, config }: GraphNode, view: NodeView | u
     inputs: withoutExamplePorts(brick, config, 'inputs', view.inputs),
     outputs: withoutExamplePorts(brick, config, 'outputs', view.outputs),
   }
+}
+
+function withoutIgnoredInputs(node: GraphNode, view: NodeView | undefined, catalogue: Catalogue): NodeView | undefined {
+  const brick = findBrick(catalogue, node.brick, node.version)
+  const config = brick?.editor?.ignoredInputs && readSettings(brick, node.config).data
+  const ignored = config && brick?.editor?.ignoredInputs?.(config)
+  if (!view || !ignored) return view
+  const inputs = Object.entries(view.inputs).filter(([port, { wired }]) => wired !== undefined || !ignored.includes(port))
+  return { ...view, inputs: Object.fromEntries(inputs) }
 }
 
 export * as presets from '../catalogue/presets'

@@ -13,6 +13,10 @@ export const conditionTexts = {
     `${branch === undefined ? '' : `“${branch}” of `}${brick}${detail ? ` (${detail})` : ''}`,
   neverRuns: (one: string, other: string) =>
     `This brick never runs, because it needs both ${one} and ${other}. Take its value and its signal from the same branch.`,
+  idle: {
+    message: 'This condition decides nothing yet. Make a write or message wait for it, or remove it.',
+    fix: (write: string) => `Make ${write} wait for this condition`,
+  },
   weakened: {
     title: (writes: readonly string[]) => `${listOf(writes)} lost a condition`,
     text: (writeCount: number, conditions: readonly string[]) =>

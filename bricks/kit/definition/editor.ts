@@ -64,6 +64,12 @@ export interface EditorHints<Config> {
   describeDecision?(decision: Decision<Config>): string
   /** The settings that the editor adds the brick with, if a default would make it look finished. */
   initialSettings?: Readonly<Record<string, z.core.util.JSONType>>
+  /** The options that a select offers for these input types, by its setting. */
+  fittingOptions?(inputs: InputTypes): Readonly<Record<string, readonly string[]>>
+  /** The option that a select takes for these input types, if the user has chosen none and the present one does not fit. */
+  proposedOptions?(config: Config, inputs: InputTypes): Readonly<Record<string, string>>
+  /** The inputs that these settings ignore. The card leaves them out, unless they are wired. */
+  ignoredInputs?(config: Config): readonly string[]
   /** The ports besides `run` that the brick has while the setting that names its other ports is missing. */
   fixedPorts?: { inputs?: readonly string[]; outputs?: readonly string[] }
   /** Says which outputs to wire to the next brick, if they are not the first ones. */

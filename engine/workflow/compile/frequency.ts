@@ -1,14 +1,16 @@
-import { type Brick, type InputPort, inputPorts, outputTypes, readSettings } from '../../../bricks/kit'
+import { autoWirePorts, type Brick, type InputPort, inputPorts, outputTypes, readSettings } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import { expandGraph } from '../graph/custom/expand'
-import type { Graph, Wire } from '../graph/graph'
+import type { Graph, PortRef, Wire } from '../graph/graph'
 import { type Catalogue, findBrick } from './catalogue'
 import { runOrder } from './order'
 
 /** How often a call or message happens, as far as its graph guarantees it. */
 export interface Frequency {
-  /** `on_change` is once each time its conditions become true. With `governed`, the bricks in `governors` decide. */
-  kind: 'every_run' | 'on_change' | 'once' | 'governed'
+  /** `on_change` is once each time its conditions become true, and `per_value` once for each new `key`. With `governed`, its `governors` decide. */
+  kind: 'every_run' | 'on_change' | 'once' | 'per_value' | 'governed'
+  /** For `per_value`: the brick that remembers the values, their source, the path within them, and how many it remembers. */
+  key?: { node: string; from: PortRef; path: string; capacity: number }
   /** The bricks before it that use earlier runs to decide whether it happens, such as Dedupe or Only once. */
   governors: readonly string[]
   /** Whether one of them is a brick such as Only once. */
@@ -52,8 +54,9 @@ export function frequenciesOf(graph: Graph, catalogue: Catalogue): ReadonlyMap<s
         ({ brick }) => (brick.kind === 'flow' && !brick.loop) || brick.flow?.hold || brick.source?.availability,
       )
       const isWorkOfItsOwn = step.brick.settle?.account !== undefined || before.some(({ brick }) => brick.state?.preventsRepeats)
+      const key = keyOf(step, steps, running)
       const frequency: Frequency = {
-        kind: kindOf(step, steps),
+        ...(key ? { kind: 'per_value', key } : { kind: kindOf(step, steps) }),
         governors: [...step.governors].map(({ id }) => id),
         hasGuard: [...step.governors].some(({ brick }) => brick.state?.writesOnce),
         hasCondition: step.conditions.size > 0,
@@ -92,6 +95,27 @@ function kindOf(step: Step, steps: readonly Step[]): Frequency['kind'] {
   const hasSameConditions = ({ conditions }: Step) =>
     conditions.size === step.conditions.size && [...conditions.keys()].every((signal) => step.conditions.has(signal))
   return seesAllConditions && countedOutputsOf(guard, steps).every(hasSameConditions) ? 'on_change' : 'governed'
+}
+
+/** Returns the value for which a step happens once, if a brick such as Dedupe is its only governor, and the last brick that can skip it. */
+function keyOf(step: Step, steps: readonly Step[], { wires }: Graph): Frequency['key'] {
+  const [filter, ...others] = step.governors
+  const stored = filter?.config && filter.brick.state?.storedKeys?.(filter.config)
+  if (!filter || !stored || others.length > 0 || !step.required.has(filter)) return undefined
+  const { id, brick, config } = filter
+  const outputsIfNew = [autoWirePorts(brick, outputTypes(brick, config, {})).gate, ...(brick.flow?.withheldOutputs ?? [])]
+  const path = [step, ...step.before]
+  const followsNewValues = wires.every(
+    ({ from, to }) => from.node !== id || outputsIfNew.includes(from.port) || !path.some((one) => one.id === to.node),
+  )
+  // A value counts as seen even if a brick behind or beside the filter skips the step.
+  const maySkip = ({ brick: { flow } }: Step) => flow?.hold !== undefined || flow?.awaitedInput !== undefined
+  const isLast =
+    [...step.conditions.keys()].every((signal) => filter.conditions.has(signal)) &&
+    path.filter(maySkip).every((one) => filter.before.has(one))
+  const from = wires.find(({ to }) => to.node === id && to.port === stored.input)?.from
+  const isReliable = followsNewValues && isLast && countedOutputsOf(filter, steps).includes(step)
+  return from && isReliable ? { node: id, from, path: stored.format, capacity: stored.capacity } : undefined
 }
 
 /** Returns the writes or messages that a brick such as Only once reliably counts. A message is sent even if a write of its run fails. */

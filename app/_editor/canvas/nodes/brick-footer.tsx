@@ -1,5 +1,5 @@
 'use client'
-import { CircleAlert, CircleCheck, CircleDashed, CirclePause, Loader } from 'lucide-react'
+import { CircleAlert, CircleCheck, CircleDashed, CirclePause, Loader, Split } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
 import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { cx } from '@/app/_ui/cx'
@@ -48,7 +48,7 @@ function Progress({ brickLayout, id }: { brickLayout: BrickLayout; id: string })
           ? texts.waits
           : value === undefined
             ? isFinished
-              ? cardTexts.done
+              ? (branchTaken(brickLayout, outputs) ?? cardTexts.done)
               : texts.running
             : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })}
       </span>
@@ -90,8 +90,11 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
   // Every target of a brick has a slot, and the first one’s gas is shown.
   const writes = slots.filter((slot) => slots.find(({ node }) => node === slot.node) === slot && traitsOf(slot.chain).hasGas)
   const gas = writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, 0)
-  const Icon = failed ? CircleAlert : succeeded ? CircleCheck : CircleDashed
-  const tone = stale ? 'text-ink-3' : failed ? 'text-bad' : succeeded ? 'text-ok' : 'text-ink-3'
+  // A green check mark would read as “the condition holds”, whichever branch was taken.
+  const hasBranched = succeeded && trace !== undefined && branchTaken(brickLayout, trace.outputs) !== undefined
+  const SuccessIcon = hasBranched ? Split : CircleCheck
+  const Icon = failed ? CircleAlert : succeeded ? SuccessIcon : CircleDashed
+  const tone = stale || hasBranched ? 'text-ink-3' : failed ? 'text-bad' : succeeded ? 'text-ok' : 'text-ink-3'
   return (
     <footer
       title={stale ?? (shortfall ? run.result.reason?.message : (trace?.fault?.message ?? trace?.reason))}
@@ -134,8 +137,15 @@ function formatOutcome(brickLayout: BrickLayout, { trace, slots, isPartial }: Br
   if (trace.items) return cardTexts.items(trace.items.length)
   const [value, type, name] = mainValue(brickLayout, trace.outputs)
   return value === undefined
-    ? cardTexts.done
+    ? (branchTaken(brickLayout, trace.outputs) ?? cardTexts.done)
     : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })
+}
+
+/** Names the branch that a brick took, if all that it outputs is one of several signals. */
+function branchTaken({ kind, ports }: BrickLayout, outputs: Readonly<Record<string, unknown>>): string | undefined {
+  const branches = ports.filter(({ side }) => side === 'bottom')
+  if (kind !== 'flow' || branches.length < 2 || ports.some(({ side }) => side === 'right')) return undefined
+  return branches.find(({ id }) => outputs[id] === true)?.title
 }
 
 /** Returns a brick’s main output value with its type and its port’s name. */

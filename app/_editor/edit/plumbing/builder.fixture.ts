@@ -55,10 +55,10 @@ export function builderOf(graph?: Graph, store: EditorStore = createEditorStore(
       return builder
     },
     /** Answers how often a call or message happens. */
-    answer(id: string, choice: Choice) {
-      const answered = setFrequency(present(), state().catalogue, id, choice)
+    answer(id: string, choice: Choice, key?: PortRef) {
+      const answered = setFrequency(present(), state().catalogue, id, choice, key)
       if (!answered) throw new Error(`${id} cannot be set to ${choice}.`)
-      state().commit({ graph: answered })
+      state().add({ graph: answered })
       return builder
     },
     /** Types into a field without leaving it. */

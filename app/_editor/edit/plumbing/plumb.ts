@@ -1,5 +1,6 @@
 import { type Catalogue, type CompileResult, compile, type Graph } from '@/engine/core'
 import { addAgreements } from './add-agreements'
+import { fitOptions } from './fit-options'
 import { followPorts } from './follow-ports'
 import { provideTrigger, startSources } from './provide-trigger'
 import { releaseChecks } from './release-checks'
@@ -11,6 +12,7 @@ const STEPS: readonly PlumbingStep[] = [
   provideTrigger,
   startSources,
   followPorts,
+  fitOptions,
   reviseAgreements,
   addAgreements,
   reviseAgreements,

@@ -15,7 +15,7 @@ export function SelectWidget(props: WidgetProps) {
   const choices = field.schema.enum ?? []
   const { placeholder, names } = field.schema
   const labelOf = (choice: string) => names?.[choice] ?? choiceLabel(choice)
-  const options = choices.map((choice) => ({ value: choice, label: labelOf(choice) }))
+  const options = (field.offered ?? choices).map((choice) => ({ value: choice, label: labelOf(choice) }))
   // A setting that was added to its brick in a later release is unset until it is chosen. Its placeholder is the value that applies until
   // then.
   const value = textOf(shownValue(props)) || (placeholder !== undefined && choices.includes(placeholder) ? placeholder : '')
