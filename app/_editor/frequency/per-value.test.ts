@@ -18,7 +18,7 @@ const problemsOf = ({ state }: Builder, code: string) => state().compiled.proble
 function applyIdleFix(builder: Builder) {
   const [{ fix } = {}] = problemsOf(builder, 'decides_nothing')
   const edit = fix && canOfferFix(builder.state(), fix) && applyFix(builder.graph(), fix, builder.state().catalogue)
-  if (!edit) throw new Error('No fix is offered.')
+  if (!edit) throw new Error(`No fix is offered for ${builder.wires().join(', ')}.`)
   builder.state().add(edit)
   return builder
 }

@@ -1,6 +1,7 @@
 import { Fault } from '@/bricks/kit'
-import { type Fix, syncParameters } from '@/engine/core'
+import { type Diagnostic, type Fix, findBrick, syncParameters } from '@/engine/core'
 import { applyFix } from '../edit/apply-fix'
+import { AGREEMENT_CODES } from '../edit/plumbing/agreement-codes'
 import type { EditorState } from './editor-state'
 
 /**
@@ -17,10 +18,18 @@ export function canOfferFix({ history: { present }, catalogue, compiled, diagnos
   if (!needsTrial(fix)) return true
   try {
     const edit = applyFix(present, fix, catalogue)
-    return edit !== undefined && diagnose(syncParameters(present, edit.graph)).length <= compiled.result.diagnostics.length
+    if (!edit) return false
+    const [before, after] = [compiled.result.diagnostics, diagnose(syncParameters(present, edit.graph))]
+    const source = fix.kind === 'add-wire' ? present.nodes.find(({ id }) => id === fix.from.node) : undefined
+    const addsCondition = source && findBrick(catalogue, source.brick, source.version)?.flow?.condition
+    return addsCondition ? countLastingErrors(after) <= countLastingErrors(before) : after.length <= before.length
   } catch (error) {
     // The editor would refuse this edit.
     if (error instanceof Fault) return false
     throw error
   }
 }
+
+/** A Condition’s wire puts its value to use. The editor then adds the agreement, and warnings about that value are no reason to refuse. */
+const countLastingErrors = (diagnostics: readonly Diagnostic[]): number =>
+  diagnostics.filter(({ severity, code }) => severity === 'error' && !AGREEMENT_CODES.includes(code)).length

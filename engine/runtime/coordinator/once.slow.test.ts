@@ -51,7 +51,7 @@ test('a final score is written once, and not while it is null or a later brick b
   expect(await play('SCHEDULED', null)).toBe('skipped: Not finished.')
   expect(await play('FINISHED', 99)).toMatch(/^skipped: .*99/)
   expect(await play('FINISHED', 0)).toMatch(/^settled/)
-  expect(await play('FINISHED', 1)).toMatch(/^skipped: The value has already been written/)
+  expect(await play('FINISHED', 1)).toMatch(/^skipped: this has already been done once/)
 })
 
 test('a Median may lack its value until the condition is met, but not afterwards', async () => {
