@@ -2,6 +2,7 @@
 import { createContext, type Dispatch, type ReactNode, type SetStateAction, useContext, useEffect, useRef, useState } from 'react'
 import { KeptValues } from './kept-values'
 import { mayHoldKey } from './may-hold-key'
+import { useAskBeforeUnload } from './use-ask-before-unload'
 
 function openKeptValues(): KeptValues | undefined {
   if (typeof document === 'undefined') return undefined
@@ -72,10 +73,12 @@ export function useAnswerKey(name: string): string | undefined {
 /** The state of a form that several dialogs share. A reload keeps it only inside an `AnswerScope`. */
 export const useAnswer = <Value,>(name: string, initial: Value | (() => Value)) => useKeptState(useAnswerKey(name), initial)
 
-/** Like `useAnswer`, for a text that may contain URLs. It is not kept while one of them has a key. */
+/** Like `useAnswer`, for a text that may contain URLs. While one of them has a key, it is not kept, and the browser asks. */
 export function useAnswerWithUrls(name: string, initial: string): [string, (text: string) => void] {
   const key = useAnswerKey(name)
   const [text, setText] = useState(() => restoreKept<string>(key) ?? initial)
-  useKeep(key, text === initial || mayHoldKey(text) ? undefined : text)
+  const isPrivate = text !== initial && mayHoldKey(text)
+  useKeep(key, text === initial || isPrivate ? undefined : text)
+  useAskBeforeUnload(isPrivate)
   return [text, setText]
 }

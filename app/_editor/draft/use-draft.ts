@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { mayHoldKey } from '@/app/_client/reload/may-hold-key'
+import { useAskBeforeUnload } from '@/app/_client/reload/use-ask-before-unload'
 import { restoreKept, useKeep } from '@/app/_client/reload/use-kept-state'
 import type { DraftResponse } from '@/app/_schemas'
 import { type Answers, type DraftedSource, looksLikeJob, sampleKeysOf } from '@/engine/core'
@@ -48,13 +49,7 @@ export function useDraft(initialSource: DraftSource) {
   // A job may contain keys, so it is never stored, and neither is a sentence with a key. The browser asks before it discards their answers.
   const isPrivate = source.fileName !== undefined || looksLikeJob(source.text) || mayHoldKey(source.text)
   useKeep(DRAFT_KEY, isPrivate ? undefined : { source, answers, confirmations })
-  const hasUnkeptAnswers = isPrivate && before !== undefined
-  useEffect(() => {
-    if (!hasUnkeptAnswers) return
-    const ask = (event: BeforeUnloadEvent) => event.preventDefault()
-    addEventListener('beforeunload', ask)
-    return () => removeEventListener('beforeunload', ask)
-  }, [hasUnkeptAnswers])
+  useAskBeforeUnload(isPrivate && before !== undefined)
   return {
     draft: result.draft,
     laidOut: result.laidOut,
