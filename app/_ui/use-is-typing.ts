@@ -15,7 +15,9 @@ const isKeystroke = (event: Event): boolean =>
   event instanceof InputEvent && (event.inputType.startsWith('delete') || (event.inputType === 'insertText' && event.data?.length === 1))
 
 if (typeof window !== 'undefined') {
-  addEventListener('input', (event) => setTyping(isKeystroke(event)), true)
+  // A render between the change of a field and its `onChange` would put the old text back, so the state changes only before or after both.
+  addEventListener('beforeinput', (event) => isKeystroke(event) && setTyping(true), true)
+  addEventListener('input', (event) => setTyping(isKeystroke(event)))
   addEventListener('keydown', ({ key }) => key === 'Enter' && setTyping(false), true)
   addEventListener('focusout', () => setTyping(false), true)
 }

@@ -47,7 +47,8 @@ export const version3Config = conditionConfig.extend({
     title: 'Compared with',
     widget: 'text',
     placeholder: 'A number, text or date',
-    description: 'Type a value of the same type, or connect the input “Compared with”.',
+    description:
+      'Type a value of the same type, or connect the input “Compared with”. To act only when the value crosses it, choose “How often?” at the call or message.',
   }),
 })
 

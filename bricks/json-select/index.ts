@@ -8,6 +8,7 @@ import { withConfirmedText } from './confirmed-text'
 import { withConstantWarning } from './constant-exponents'
 import { typeOfChoice } from './convert'
 import { earlierVersions } from './earlier'
+import { withEmptyValues } from './empty-value'
 import { select } from './select'
 import { asJson } from './take-from'
 import { withStandardDefaults } from './typed-defaults'
@@ -118,7 +119,7 @@ const v7 = withConfirmedSource(
 )
 
 export default {
-  ...withTextTypes(withConfirmedText(v7, 'expand')),
+  ...withEmptyValues(withTextTypes(withConfirmedText(v7, 'expand'))),
   version: 7,
   earlier: [...earlier, v6].map((brick) => withConstantWarning(withConfirmedText(brick, 'warn'))),
 }

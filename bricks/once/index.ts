@@ -17,7 +17,7 @@ const once = defineBrick({
   kind: 'state',
   title: 'Only once',
   summary: 'Lets a call, write or message happen only once, or once each time its condition becomes true.',
-  keywords: ['one time', 'single', 'final', 'result', 'settle', 'first', 'becomes true', 'edge'],
+  keywords: ['one time', 'single', 'final', 'result', 'settle', 'first', 'each time', 'edge'],
   icon: 'trophy',
   needs: [],
   config,

@@ -51,7 +51,7 @@ test('a dry run stops at an unfinished brick, then states its result and tries a
   await expect(result).toContainText('60 is above 50, so it would call payout().')
 
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  await expect(page.getByRole('button', { name: 'Dry run: mock data' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Dry run: passed' })).toBeVisible()
   await page.keyboard.press('Escape')
   await result.getByRole('button', { name: 'Back to real data' }).click()
   await expect(result).toContainText('12.4 is not above 50, so nothing is called.')

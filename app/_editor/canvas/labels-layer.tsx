@@ -1,7 +1,7 @@
 'use client'
 import { EdgeLabelRenderer, useStore } from '@xyflow/react'
 import { useMemo } from 'react'
-import { portLabel } from '@/engine/core'
+import { type Catalogue, portLabel, wireName } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { agreedValue, outlierNote, traceOf, wasJudged } from '../dry-run/view'
 import { type Label, linesOf, placeLabels } from '../edit/layout/label-positions'
@@ -27,6 +27,7 @@ const MAX_BRICKS_FOR_LIVE_LABELS = 30
 export function LabelsLayer() {
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
+  const catalogue = useEditor((state) => state.catalogue)
   const prefix = useSs58Prefix()
   const isZoomedOut = useStore((state) => state.transform[2] < OVERVIEW_ZOOM)
   const moving = useEditor((state) => state.moving !== undefined)
@@ -36,7 +37,7 @@ export function LabelsLayer() {
   const placedLabels = useMemo(() => {
     if (run.state !== 'done' || isZoomedOut || isDeferred || nodes.length > LARGE_GRAPH_BRICKS) return []
     return placeLabels(
-      edges.flatMap((edge) => labelOf(edge, run, seenBy, prefix)),
+      edges.flatMap((edge) => labelOf(edge, run, catalogue, seenBy, prefix)),
       {
         wires: new Map(edges.flatMap(({ id, data }) => (data ? [[id, data.points] as const] : []))),
         edges: zoneOutlines.flatMap(({ outlines }) => outlines.flatMap((outline) => linesOf([...outline, ...outline.slice(0, 1)]))),
@@ -46,7 +47,7 @@ export function LabelsLayer() {
         ],
       },
     )
-  }, [run, seenBy, prefix, isZoomedOut, isDeferred, edges, nodes, zoneOutlines])
+  }, [run, catalogue, seenBy, prefix, isZoomedOut, isDeferred, edges, nodes, zoneOutlines])
   if (placedLabels.length === 0) return null
   return (
     <EdgeLabelRenderer>
@@ -66,7 +67,8 @@ export function LabelsLayer() {
 /** Returns the label for the value that a wire carried, or none if the wire only signals a run. */
 function labelOf(
   { id, data }: WireEdge,
-  { graph, result }: CompletedDryRun,
+  { graph, result, compiled }: CompletedDryRun,
+  catalogue: Catalogue,
   seenBy: string | undefined,
   prefix: number | undefined,
 ): Label[] {
@@ -94,6 +96,6 @@ function labelOf(
       ? portLabel(wire.from.port)
       : trace?.items
         ? cardTexts.items(trace.items.length)
-        : formatPortValue(value, type, { short: true, prefix, name: port })
+        : formatPortValue(value, type, { short: true, prefix, name: wireName({ node, port }, compiled.plan.steps, catalogue) ?? port })
   return [{ wire: id, points, reach: perWorker ? WIRE_HALF_WIDTH.ribbon : WIRE_HALF_WIDTH.wire, texts: [text] }]
 }

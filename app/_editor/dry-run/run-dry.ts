@@ -64,7 +64,7 @@ export async function runDry(store: EditorStore, scope: DryRunScope = { kind: 'a
       state: 'done',
       result,
       compiled: ready.compiled,
-      ...(trial && { trial }),
+      ...(trial && { trial, untried: before?.trial ? before.untried : before }),
       graph,
       ...(partial && { partial }),
       seed: dry.seed,

@@ -3,10 +3,17 @@ import type { Graph, NodeView } from '@/engine/core'
 import { setNamed } from './config'
 import { connect } from './nodes'
 
+/** The messages for the outputs of a write, which are not agreed values. */
+const RESULT_MESSAGES: Readonly<Record<string, string>> = {
+  summary: '{{value}}',
+  transaction: 'The call was delivered in transaction {{value}}.',
+  reason: 'The call failed: {{value}}',
+}
+
 /**
  * Completes a brick that was just wired, where its defaults cannot work with that wire. A Max age
  * after a CSV column gets the time of that row. An Answer gets the trigger’s request and protocol. Safe calls after a list pays
- * each item, and a message after it is its summary.
+ * each item, and a message with the result of a write says what that is.
  */
 export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, NodeView>>, id: string): Graph {
   const nodeOf = (name: string | undefined) => graph.nodes.find((node) => node.id === name)
@@ -21,7 +28,9 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
   }
   if (node?.brick === 'notify' && node.config.message === undefined) {
     const from = sourceOf(id, 'value')
-    return from?.port === 'summary' && nodeOf(from.node)?.brick === 'safe-calls' ? setNamed(graph, id, 'message', '{{value}}').graph : graph
+    const isFromWrite = from !== undefined && views[from.node]?.outputs.delivered === 'signal'
+    const message = isFromWrite ? RESULT_MESSAGES[from.port] : undefined
+    return message === undefined ? graph : setNamed(graph, id, 'message', message).graph
   }
   const csv = node?.brick === 'max-age' && !sourceOf(id, 'time') ? nodeOf(sourceOf(id, 'value')?.node) : undefined
   if (csv?.brick !== 'csv' || !csv.config.column) return graph

@@ -59,7 +59,10 @@ export function wiresToNext(
   const isValueChosen = out !== undefined && outputs[out] !== 'signal'
   // A failed write has no transaction, so a brick that took it would never run.
   const chosen = isValueChosen ? out : brick.kind === 'settle' && out === 'failed' ? 'reason' : undefined
-  const sources = chosen !== undefined ? [at(chosen)] : values.length > 0 ? values.map(at) : testedPort ? [testedPort] : asides.map(at)
+  const isMessageAfterCall = brick.kind === 'settle' && values[0] === 'transaction' && next.kind === 'effect'
+  const written = isMessageAfterCall ? onlyValueInto(graph, views, node) : undefined
+  const offered = [...(written ? [written] : []), ...values.map(at)]
+  const sources = chosen !== undefined ? [at(chosen)] : offered.length > 0 ? offered : testedPort ? [testedPort] : asides.map(at)
   // A source fetches its own data. Unless the user chose the output, its optional inputs get only a value that a transform built for them,
   // such as a path.
   const isObserver = next.kind === 'observe' && !isValueChosen
@@ -159,6 +162,12 @@ function runPortOf(brick: Brick): string | undefined {
 const brickOf = ({ nodes }: Graph, catalogue: Catalogue, id: string): Brick | undefined => {
   const node = nodes.find((one) => one.id === id)
   return node && findBrick(catalogue, node.brick, node.version)
+}
+
+/** Returns the source of a brick’s value, if it gets exactly one. A message after a write is about that value. */
+function onlyValueInto({ wires }: Graph, views: GraphContext['views'], id: string): PortRef | undefined {
+  const [only, ...more] = wires.filter(({ from, to }) => to.node === id && views[from.node]?.outputs[from.port] !== 'signal')
+  return more.length === 0 ? only?.from : undefined
 }
 
 /** The wire with the value that a brick tests, for a brick that outputs no value of its own. */

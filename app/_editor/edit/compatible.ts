@@ -1,5 +1,5 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
-import { type Brick, type OutputTypes, outputTypes } from '@/bricks/kit'
+import { type Brick, type InputPort, type OutputTypes, outputTypes } from '@/bricks/kit'
 import { explainPortMismatch, type Graph, type NodeView, type PortRef, portLabel, typeOf } from '@/engine/core'
 import { connectTexts } from '../texts/connect'
 
@@ -18,10 +18,17 @@ export function invalidWireReason(graph: Graph, views: Readonly<Record<string, N
   const port = views[to.node]?.inputs[to.port]
   if (type === undefined) return texts.untyped(portLabel(from.port), graph.nodes.find(({ id }) => id === from.node)?.name ?? from.node)
   if (!port) return texts.noInput(portLabel(to.port))
-  const reason = explainPortMismatch(typeOf(type), port)
+  // The editor adds a When present for a value that may be empty, so only the type that it has otherwise must fit.
+  const reason = explainPortMismatch(typeOf(type), port) && explainPortMismatch(presentTypeOf(type), port)
   if (reason) return reason
   return reaches(graph, to.node, from.node) ? texts.circle : undefined
 }
+
+const presentTypeOf = (type: string) => typeOf(type.replace(/\?$/, ''))
+
+/** Whether an input refuses a type only because its value may be empty. */
+export const fitsOncePresent = (type: string, input: InputPort): boolean =>
+  explainPortMismatch(typeOf(type), input) !== undefined && explainPortMismatch(presentTypeOf(type), input) === undefined
 
 /** Whether wires lead from one node to another. */
 export function reaches(graph: Graph, from: string, to: string): boolean {

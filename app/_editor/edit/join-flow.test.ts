@@ -65,3 +65,10 @@ it('lets a Condition before an Answer test the response, and reports no lost con
   expect(builder.state().weakening).toBeUndefined()
   expect(builder.remove('condition').state().weakening?.title).toBe('Answer lost a condition')
 })
+
+it('a message after a call gets the call’s value, or else says that it names the transaction', () => {
+  const priced = withCondition().add('contract-write', SET_PRICE).add('notify', MESSAGE)
+  expect([priced.sourceOf('notify.value'), priced.errors()]).toEqual(['auto-agree.value', []])
+  const paid = withCondition().add('contract-write', PAYOUT).add('notify', MESSAGE)
+  expect(paid.graph().nodes.find(({ id }) => id === 'notify')?.config.message).toBe('The call was delivered in transaction {{value}}.')
+})

@@ -101,7 +101,7 @@ describe('a wire dropped on a brick’s body', () => {
   })
 
   it('says why no port fits', () => {
-    expect(drop('median', 'value', 'csv')).toMatchObject({ to: { port: 'run' }, note: { text: expect.stringContaining('takes text') } })
+    expect(drop('median', 'value', 'csv')).toEqual({ reason: expect.stringContaining('takes text') })
     expect(drop('median', 'value', 'cron')).toEqual({ reason: expect.stringContaining('Cron has no input for a value.') })
   })
 })

@@ -1,16 +1,16 @@
 import { Fragment } from 'react'
 import { Badge } from '@/app/_ui/display/badge'
-import { type Entered, type ExactArgument, type ExactCall, portLabel } from '@/engine/core'
+import type { Entered, ExactArgument, ExactCall, PortRef } from '@/engine/core'
 import { exactCallTexts as texts } from './texts'
 
 interface ExactCallListProps {
   calls: readonly ExactCall[]
-  /** Returns the title of the brick that a wire comes from. */
-  titleOf: (node: string) => string
+  /** Says where the value of a wire comes from. */
+  sourceOf: (output: PortRef) => string
 }
 
 /** The calls of one brick. Each argument shows what was entered above what the receiver gets, and neither is ever cut. */
-export function ExactCallList({ calls, titleOf }: ExactCallListProps) {
+export function ExactCallList({ calls, sourceOf }: ExactCallListProps) {
   return (
     <ol className="flex flex-col gap-2 text-xs [overflow-wrap:anywhere]">
       {calls.map(({ name, contract, args, status }, index) => (
@@ -29,7 +29,7 @@ export function ExactCallList({ calls, titleOf }: ExactCallListProps) {
           {status !== 'made' && <p className="text-2xs text-warn">{texts[status]}</p>}
           {args.length === 0 && <p className="text-ink-3">{texts.noArguments}</p>}
           {args.map((argument) => (
-            <Argument key={argument.name} argument={argument} titleOf={titleOf} />
+            <Argument key={argument.name} argument={argument} sourceOf={sourceOf} />
           ))}
         </li>
       ))}
@@ -37,7 +37,7 @@ export function ExactCallList({ calls, titleOf }: ExactCallListProps) {
   )
 }
 
-function Argument({ argument, titleOf }: { argument: ExactArgument } & Pick<ExactCallListProps, 'titleOf'>) {
+function Argument({ argument, sourceOf }: { argument: ExactArgument } & Pick<ExactCallListProps, 'sourceOf'>) {
   const { name, type, decimals, entered } = argument
   return (
     <fieldset aria-label={name} className="min-w-0">
@@ -51,7 +51,7 @@ function Argument({ argument, titleOf }: { argument: ExactArgument } & Pick<Exac
       <dl className="grid grid-cols-[auto_minmax(0,1fr)] items-baseline gap-x-2 gap-y-0.5 text-2xs">
         <dt className="text-ink-3">{texts.entered}</dt>
         <dd className="text-ink-2">
-          <EnteredValue entered={entered} titleOf={titleOf} />
+          <EnteredValue entered={entered} sourceOf={sourceOf} />
         </dd>
         <dt className="text-ink-3">{texts.sent}</dt>
         <dd>
@@ -89,14 +89,14 @@ function Exact({ children: text }: { children: string }) {
   )
 }
 
-function EnteredValue({ entered, titleOf }: { entered: Entered } & Pick<ExactCallListProps, 'titleOf'>) {
+function EnteredValue({ entered, sourceOf }: { entered: Entered } & Pick<ExactCallListProps, 'sourceOf'>) {
   switch (entered.kind) {
     case 'typed':
       return <Exact>{entered.text}</Exact>
     case 'wire':
       return (
         <>
-          <span className="block">{texts.wire(titleOf(entered.from.node), portLabel(entered.from.port))}</span>
+          <span className="block">{sourceOf(entered.from)}</span>
           {entered.text !== undefined && <Exact>{entered.text}</Exact>}
         </>
       )

@@ -6,6 +6,7 @@ export const exactCallTexts = {
   entered: 'Entered',
   sent: 'Sent',
   decimals: (count: number) => `${count} decimal${count === 1 ? '' : 's'}`,
+  namedWire: (value: string, brick: string) => `${value}, from ${brick}`,
   wire: (brick: string, port: string) => `Wire from ${brick} · ${port}`,
   item: (field: string) => (field === '' ? 'Each item of the list' : `The field “${field}” of each item`),
   run: 'Set by each run',

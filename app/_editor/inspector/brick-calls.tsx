@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 import * as z from 'zod'
 import type { Value } from '@/bricks/kit'
 import { exactCalls } from '@/engine/core'
-import { brickTitle } from '../deploy/brick-title'
+import { describeSource } from '../exact-call/describe-source'
 import { ExactCallList } from '../exact-call/exact-call-list'
 import { exactCallTexts as texts } from '../exact-call/texts'
 import { useEditor } from '../state/context'
@@ -24,7 +24,7 @@ export function BrickCalls({ node }: { node: string }) {
   return (
     <section aria-label={texts.title} className="mt-2">
       <h3 className="mb-1.5 font-strong text-sm">{texts.title}</h3>
-      <ExactCallList calls={calls} titleOf={(id) => brickTitle(graph, catalogue, id) ?? id} />
+      <ExactCallList calls={calls} sourceOf={(output) => describeSource(output, graph, catalogue)} />
     </section>
   )
 }

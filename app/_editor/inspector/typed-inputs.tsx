@@ -88,7 +88,7 @@ export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; bri
             propose={(now) => proposeInputParameter(now, node, port, title, type)}
           >
             {(action) => (
-              <div className="[overflow-wrap:anywhere]">
+              <div data-field={`${INPUT_VALUES}.${port}`} className="[overflow-wrap:anywhere]">
                 <Field
                   label={<span className="[overflow-wrap:normal]">{title}</span>}
                   hint={

@@ -39,6 +39,11 @@ it('never counts a run with mock data as passed, and passes on none of its calld
   expect(said(done(true, { mocked: [] }))).toBe('Dry run: passed')
 })
 
+it('keeps the result of a run on real data after a value was tried', () => {
+  const tried = done(true, { mocked: ['median'], untried: done(true) })
+  expect([said(tried), said(tried, edited)]).toEqual(['Dry run: passed', 'Dry run: outdated'])
+})
+
 it('does not report a refusal under injected faults as an error', () => {
   const injected = { faults: { lie: 3 }, sources: {} }
   expect(said(done(false, { injected }))).toBe('Dry run: simulated faults')

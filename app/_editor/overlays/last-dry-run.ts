@@ -5,7 +5,9 @@ import type { CompletedDryRun, DryRun } from '../state/dry-run'
 
 /** The status of the last complete dry run for the workflow shown. Calldata from sample data, mock data or injected faults is never passed on. */
 export function lastDryRunOf(run: DryRun, graph: Graph): LastDryRun {
-  const last = run.state === 'running' ? run.before : run
+  const shown = run.state === 'running' ? run.before : run
+  // Trying a value does not take back what a run on real data has shown.
+  const last = (shown?.state === 'done' && shown.untried) || shown
   if (last?.state !== 'done' || last.pause || last.partial) return { state: 'none' }
   const { atMs, result } = last
   if (last.sample) return { state: 'sample', atMs }

@@ -66,7 +66,7 @@ export function Overlays() {
       {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'backtest' && <Backtest />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
-      {overlay?.kind === 'field' && <FieldOverlay field={overlay.field} drop={overlay.drop} />}
+      {overlay?.kind === 'field' && <FieldOverlay field={overlay.field} drop={overlay.drop} isEmpty={overlay.isEmpty} />}
       {overlay?.kind === 'source' && <SourceOverlay node={overlay.node} entry={overlay.entry} refused={overlay.refused} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}

@@ -12,6 +12,7 @@ import type { ResponseField } from './response-field'
 export interface FieldReading {
   source: Omit<ConfirmedSource, 'request'>
   textAs: TextType | undefined
+  mayBeEmpty?: true
 }
 
 /** Adds the reader of a field and its guards, beside the source or at `position`. The reader is named after the field. */
@@ -19,7 +20,7 @@ export function addValue(
   before: Graph,
   catalogue: Catalogue,
   field: ResponseField,
-  { source, textAs }: FieldReading,
+  { source, textAs, mayBeEmpty }: FieldReading,
   position?: Point,
 ): { graph: Graph; value: PortRef; name: string } {
   let graph = fitRequest(before, catalogue, field, source.format)
@@ -29,7 +30,7 @@ export function addValue(
     if (!brick) throw new Error(`The catalogue has no brick “${id}”.`)
     const isReader = last === field.node
     const at = (isReader && position) || placeBeside(graph, catalogue, last, brick)
-    const settings = { ...config, ...(isReader && textTypeSetting(source, textAs)) }
+    const settings = { ...config, ...(isReader && textTypeSetting(source, textAs)), ...(isReader && mayBeEmpty && { mayBeEmpty }) }
     const added = addNode(graph, { id, version: brick.version }, at, settings)
     graph = Object.entries(inputs).reduce((now, [port, from]) => connect(now, from, { node: added.id, port }).graph, added.graph)
     last = added.id

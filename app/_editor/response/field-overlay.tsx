@@ -3,14 +3,24 @@ import { useMemo } from 'react'
 import { proposeField } from '@/engine/workflow/source'
 import { ConfirmSourceDialog } from '../source/confirm-source-dialog'
 import { useEditorStore } from '../state/context'
+import { EmptyFieldDialog } from './empty-field-dialog'
 import { commitValue } from './make-value'
 import type { FieldDrop, ResponseField } from './response-field'
 import { responseTexts as texts } from './texts'
 
 const NOTHING_PRESENT = { age: false, range: false, combination: false }
 
-/** Asks what a clicked field leaves open, in the step “Confirm a source”, and then makes it a value. */
-export function FieldOverlay({ field, drop }: { field: ResponseField; drop: FieldDrop | undefined }) {
+interface FieldQuestion {
+  field: ResponseField
+  drop: FieldDrop | undefined
+}
+
+/** Asks what a clicked field leaves open, and then makes it a value. Of an empty field, that is only the type. */
+export function FieldOverlay({ isEmpty, ...question }: FieldQuestion & { isEmpty: boolean }) {
+  return isEmpty ? <EmptyFieldDialog {...question} /> : <ConfirmField {...question} />
+}
+
+function ConfirmField({ field, drop }: FieldQuestion) {
   const store = useEditorStore()
   const { choices, textAs } = useMemo(() => proposeField(field.text, field.location, Date.now()), [field])
   const close = () => store.getState().set({ overlay: undefined })

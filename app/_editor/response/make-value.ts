@@ -1,6 +1,6 @@
 import { toast } from '@/app/_ui/overlays/toast'
 import type { Graph, PortRef } from '@/engine/core'
-import { findFieldReader, findReader, proposeField, READERS } from '@/engine/workflow/source'
+import { type EmptyFieldType, findFieldReader, findReader, proposeEmptyField, proposeField, READERS } from '@/engine/workflow/source'
 import { withBricks } from '../catalogue/load-bricks'
 import { drawWire } from '../conditions/draw-wire'
 import { wireToBrick } from '../edit/layout/port-on-brick'
@@ -25,7 +25,14 @@ export function makeValue(store: EditorStore, field: ResponseField, drop?: Field
   }
   const { source, textAs, doubts } = proposeField(field.text, field.location, nowMs)
   if (source) commitValue(store, field, { source, textAs }, drop, doubts)
-  else set({ overlay: { kind: 'field', field, drop } })
+  else set({ overlay: { kind: 'field', field, drop, isEmpty: proposeEmptyField(field.text, field.location, 'text', nowMs) !== undefined } })
+}
+
+/** Makes an empty field a value of the type that the user has chosen. If that type raises another question, it is asked first. */
+export function makeEmptyValue(store: EditorStore, field: ResponseField, type: EmptyFieldType, drop?: FieldDrop): void {
+  const reading = proposeEmptyField(field.text, field.location, type, Date.now())
+  store.getState().set({ overlay: reading ? undefined : { kind: 'field', field, drop, isEmpty: false } })
+  if (reading) commitValue(store, field, reading, drop)
 }
 
 /** Adds a field’s value, and wires it to the brick on which it was dropped, in one undo step. */

@@ -16,6 +16,18 @@ export const responseTexts = {
     fix: 'Read the page as text',
   },
   question: 'Check how runs should read this field.',
+  empty: {
+    title: (name: string) => `What will “${name}” hold?`,
+    text: 'This field is empty now, so its type is unknown. A brick that needs the value waits until it is filled in.',
+    types: {
+      decimal: 'A number',
+      text: 'Text',
+      bool: 'True or false',
+      time: 'A time',
+      address: 'An EVM address',
+      bytes32: 'A 32-byte hash',
+    },
+  },
   added: (name: string) => `Added the value ${name}.`,
   exists: (name: string) => `${name} is a value already.`,
   notWired: 'The value was added, but not wired',

@@ -1,4 +1,5 @@
 'use client'
+import { INPUT_VALUES } from '@/engine/core'
 import { useShell } from '../commands/use-run'
 import { focusBrickField } from '../inspector/focus-brick-field'
 import { useEditorStore } from '../state/context'
@@ -18,6 +19,7 @@ export function useRevealProblem(): (problem: Problem) => void {
       else store.getState().set({ panel: 'problems' })
       return
     }
-    if (goToStep(store.getState(), id) && path !== undefined) focusBrickField(id, path)
+    const field = path ?? (port && `${INPUT_VALUES}.${port}`)
+    if (goToStep(store.getState(), id) && field !== undefined) focusBrickField(id, field)
   }
 }

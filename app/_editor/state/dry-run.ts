@@ -72,6 +72,8 @@ export interface CompletedDryRun {
   /** The compiled steps that ran. */
   compiled: Compiled
   trial?: Trial
+  /** With `trial`: the last run without tried values. */
+  untried?: CompletedDryRun | undefined
   /** Present when only the ready part ran. Such a run never counts as a dry run for deploying. */
   partial?: PartialRun
   seed: string

@@ -26,7 +26,7 @@ export type Overlay =
   /** `entry` is a position in the list of a Sources brick. One past the end adds a source. */
   | { kind: 'source'; node: string; entry?: number | undefined; refused?: true }
   /** The question that a field of a response raises before it can become a value. */
-  | { kind: 'field'; field: ResponseField; drop?: FieldDrop | undefined }
+  | { kind: 'field'; field: ResponseField; drop?: FieldDrop | undefined; isEmpty: boolean }
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }
   | { kind: 'custom-save' }

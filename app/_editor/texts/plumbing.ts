@@ -13,6 +13,8 @@ export const plumbingTexts = {
     `Changed ${old} to ${now} for ${source}, which suits the value as it is now used.`,
   checksReleased: (reader: string, checks: string) =>
     `${reader} no longer requires that ${checks}, because that could refuse the event that you wait for.`,
+  waitAdded: (wait: string, reader: string, value: string) => `Added ${wait}, so that ${reader} waits while ${value} is empty.`,
+  stillEmpty: (value: string) => `Waiting, because ${value.slice(0, 100)} is still empty.`,
   wireRemoved: (port: string, brick: string) => `Removed the wire to “${port}”, which ${brick} no longer has.`,
   wireAdded: (source: string, port: string, brick: string) => `Connected ${source} to “${port}” of ${brick}.`,
 }

@@ -76,7 +76,7 @@ export async function evaluateAfterWrite(input: AfterWriteInput, write: string, 
   const signed = isRetry ? SIGNED_AGAIN : own(input.traces, write)
   const result = outputs.delivered ? 'was delivered' : outputs.failed ? 'failed' : undefined
   if (!signed || !(signed.state === 'ok' || (signed.isNothingDue && !result)) || Object.keys(outputs).length === 0) {
-    const skipped = (): StepTrace => ({ state: 'skipped', inputs: {}, outputs: {}, reason: `${write} had nothing to write.` })
+    const skipped = (): StepTrace => ({ state: 'skipped', inputs: {}, outputs: {}, reason: 'The write before it had nothing to write.' })
     return { traces: Object.fromEntries(following.map(({ id }) => [id, skipped()])), due: [], blocked: [] }
   }
   const program = afterWriteProgram(bundle.content, catalogue, write)

@@ -40,7 +40,13 @@ export function confirmReader(graph: Graph, id: string, source: ConfirmedSource,
     notes.push(`Other bricks also use the response of “${fetch.node.id}”, and now get that of the new URL. Check them.`)
   const detached = detachParameters(graph, id, notes)
   const readsSameField = reader.confirmed?.value.path === source.confirmed.value.path
-  const settings = { confirmed: source.confirmed, ...(readsSameField && textTypeSetting(source, reader.node.config.textAs)) }
+  const { textAs, mayBeEmpty } = reader.node.config
+  const staysOptional = readsSameField && mayBeEmpty === true && source.format === 'json' && source.confirmed.rows?.take !== 'all'
+  const settings = {
+    confirmed: source.confirmed,
+    ...(readsSameField && textTypeSetting(source, textAs)),
+    ...(staysOptional && { mayBeEmpty }),
+  }
   const replaced = replaceReader(detached, reader, source, settings, newestVersion)
   const edited = addMissing(fitMaxAge(fitList(replaced, reader, source, notes), id, source, notes), reader, source, newestVersion, notes)
   return { graph: syncParameters(detached, edited), notes }

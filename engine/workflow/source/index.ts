@@ -19,6 +19,7 @@ export { describeInverse, describeOutlier, inverseOf, type NamedValue } from './
 export { heldRangeOf, insertJumpLimit } from './entries/proposed-hold'
 export { canProposeRange, confirmedSettings, placeLoosenedRange, placeProposedRange, storeSource } from './entries/proposed-range'
 export { MAX_RESPONSE_BYTES, withRoomFor } from './entries/size-limit'
+export { EMPTY_FIELD_TYPES, type EmptyFieldType, proposeEmptyField } from './field/empty-field'
 export { findFieldReader, nameOfField, textTypeSetting } from './field/field-reader'
 export { proposeField } from './field/propose-field'
 export { downstreamOf, findReader, type ReaderInGraph } from './find-reader'

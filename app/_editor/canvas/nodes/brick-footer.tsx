@@ -5,6 +5,7 @@ import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { cx } from '@/app/_ui/cx'
 import type { PortValues } from '@/bricks/kit'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
+import { wireName } from '@/engine/core'
 import { isBrickFinished } from '../../dry-run/progress'
 import { staleReason } from '../../dry-run/stale-reason'
 import { useSs58Prefix } from '../../show/use-chains'
@@ -90,6 +91,7 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
   // Every target of a brick has a slot, and the first one’s gas is shown.
   const writes = slots.filter((slot) => slots.find(({ node }) => node === slot.node) === slot && traitsOf(slot.chain).hasGas)
   const gas = writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, 0)
+  const nameOf = (port: string) => wireName({ node: id, port }, run.compiled.plan.steps, catalogue) ?? port
   // A green check mark would read as “the condition holds”, whichever branch was taken.
   const hasBranched = succeeded && trace !== undefined && branchTaken(brickLayout, trace.outputs) !== undefined
   const SuccessIcon = hasBranched ? Split : CircleCheck
@@ -102,7 +104,7 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
     >
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', stale && 'text-ink-3')}>
-        {shortfall ? dryRunPanelTexts.refused : (rowsText ?? formatOutcome(brickLayout, outcome, prefix))}
+        {shortfall ? dryRunPanelTexts.refused : (rowsText ?? formatOutcome(brickLayout, outcome, prefix, nameOf))}
       </span>
       {stale !== undefined ? (
         <span className="shrink-0 text-2xs text-ink-3">{dryRunPanelTexts.stale}</span>
@@ -128,14 +130,20 @@ function PendingFooter({ next }: { next: boolean }) {
   )
 }
 
-function formatOutcome(brickLayout: BrickLayout, { trace, slots, isPartial }: BrickOutcome, prefix: number | undefined): string {
+function formatOutcome(
+  brickLayout: BrickLayout,
+  { trace, slots, isPartial }: BrickOutcome,
+  prefix: number | undefined,
+  nameOf: (port: string) => string,
+): string {
   const hasWrites = slots.length > 0
   if (!trace) return hasWrites ? cardTexts.ready : cardTexts.notRun
   if (trace.state === 'fault') return trace.fault?.code ?? 'fault'
   if (trace.state === 'skipped') return isPartial ? cardTexts.partlySkipped : cardTexts.skipped
   if (hasWrites) return cardTexts.ready
   if (trace.items) return cardTexts.items(trace.items.length)
-  const [value, type, name] = mainValue(brickLayout, trace.outputs)
+  const [value, type, port] = mainValue(brickLayout, trace.outputs)
+  const name = port && nameOf(port)
   return value === undefined
     ? (branchTaken(brickLayout, trace.outputs) ?? cardTexts.done)
     : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })

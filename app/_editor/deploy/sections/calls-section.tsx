@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
 import { catalogue } from '@/engine/analysis/consequences'
 import { type Graph, listExactCalls } from '@/engine/core'
+import { describeSource } from '../../exact-call/describe-source'
 import { ExactCallList } from '../../exact-call/exact-call-list'
 import { exactCallTexts as texts } from '../../exact-call/texts'
 import { brickTitle } from '../brick-title'
@@ -23,7 +24,7 @@ export function CallsSection({ graph, payloads }: { graph: Graph; payloads: Last
                 {titleOf(node)} <span className="figures text-2xs text-ink-3">{node}</span>
               </h4>
             )}
-            <ExactCallList calls={calls} titleOf={titleOf} />
+            <ExactCallList calls={calls} sourceOf={(output) => describeSource(output, graph, catalogue)} />
           </div>
         ))}
       </section>

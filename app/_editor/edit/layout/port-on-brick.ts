@@ -1,6 +1,6 @@
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
 import { mayAutoWire } from '@/bricks/kit'
-import { findBrick, misfitAtPort, type PortRef, portLabel, typeOf, type Wire } from '@/engine/core'
+import { findBrick, inputValues, type PortRef, portLabel, type Wire } from '@/engine/core'
 import { controlInputOf } from '../../conditions/control-wire'
 import { describeBrick } from '../../conditions/describe-conditions'
 import { signalAfter } from '../../conditions/signal-after'
@@ -29,15 +29,29 @@ const brickOf = ({ graph, catalogue }: GraphContext, id: string) => {
 
 const isWired = ({ graph }: GraphContext, input: PortRef): boolean => graph.wires.some(({ to }) => samePort(to, input))
 
-/** Chooses the wire for a drop on a brick’s card: the port that fits, or else the one that makes the later brick run after the earlier. */
+/** The first wire from a trigger to a brick is meant to start it, whichever of the trigger’s values it comes from. */
+const startsBrick = (context: GraphContext, from: PortRef, id: string): boolean =>
+  brickOf(context, from.node)?.kind === 'trigger' && !context.graph.wires.some(({ to }) => to.node === id)
+
+/** Whether an input is required, and has neither a wire nor a typed value. */
+function needsValue(context: GraphContext, input: PortRef): boolean {
+  const node = context.graph.nodes.find(({ id }) => id === input.node)
+  const isTyped = node !== undefined && Object.hasOwn(inputValues(node), input.port)
+  return !context.views[input.node]?.inputs[input.port]?.optional && !isTyped && !isWired(context, input)
+}
+
+/**
+ * Chooses the wire for a drop on a brick’s card: the port that fits. If none does and the brick needs no value, the wire makes the later
+ * brick run after the earlier.
+ */
 export function wireToBrick(context: GraphContext, end: LooseEnd, id: string): WireDrop {
   const own = { node: end.node, port: end.port }
   return end.direction === 'from' ? wireFromOutput(context, own, id) : wireFromInput(context, own, id)
 }
 
 /**
- * Chooses the wire for a drop on a port. One that does not fit counts as a drop on the card, unless the user means a value that needs a
- * conversion, or the drop would replace another input’s value.
+ * Chooses the wire for a drop on a port. A value that does not fit an input for a value is refused with the reason. A signal, or the first
+ * wire from a trigger, counts as a drop on the card, unless it would replace another input’s value.
  */
 export function wireToPort(context: GraphContext, end: LooseEnd, port: PortRef): WireDrop {
   const { graph, views } = context
@@ -51,10 +65,7 @@ export function wireToPort(context: GraphContext, end: LooseEnd, port: PortRef):
   const control = controlInputOf(graph, context.catalogue, wire.to.node)
   const isControl = (to: PortRef) => control !== undefined && samePort(to, control)
   if (type !== 'signal' && isControl(wire.to)) return runAfter(context, wire.from, wire.to.node) ?? { reason }
-  // The first wire from a trigger to a brick is meant to start it, whichever of the trigger’s values it comes from.
-  const startsBrick = brickOf(context, wire.from.node)?.kind === 'trigger' && !graph.wires.some(({ to }) => to.node === wire.to.node)
-  const needsConversion = type !== 'signal' && (misfitAtPort(typeOf(type), input)?.bridges.length ?? 0) > 0
-  if (needsConversion && !startsBrick) return { reason }
+  if (type !== 'signal' && !startsBrick(context, wire.from, wire.to.node)) return { reason }
   const drop = wireFromOutput(context, wire.from, wire.to.node)
   const replacesValue = 'to' in drop && !isControl(drop.to) && isWired(context, drop.to)
   return replacesValue ? { reason } : drop
@@ -83,6 +94,8 @@ function wireFromOutput(context: GraphContext, from: PortRef, id: string): WireD
   const reasons = wires.map(({ to }) => invalidWireReason(graph, views, from, to))
   const fitting = wires.filter((_, at) => reasons[at] === undefined)
   if (fitting.length > 0) return fitting.find(({ to }) => mayAutoWire(from.port, to.port, inputs[to.port])) ?? { reason: texts.choosePort }
+  const openInputReason = reasons.find((_, at) => wires[at] && needsValue(context, wires[at].to))
+  if (!isSignal && openInputReason !== undefined && !startsBrick(context, from, id)) return { reason: openInputReason }
   const afterwards = isSignal ? undefined : runAfter(context, from, id, reasons[0])
   return afterwards ?? { reason: reasons[0] ?? texts.noPort(describeBrick(graph, catalogue, id), true, isSignal) }
 }
@@ -105,8 +118,8 @@ function wireFromInput(context: GraphContext, to: PortRef, id: string): WireDrop
   const isClear = ({ from }: Wire) => mayAutoWire(from.port, to.port, input) || values.join() === from.port
   if (fitting.length > 0) return fitting.find(isClear) ?? { reason: texts.choosePort }
   const [value] = values
-  const startsBrick = controlInputOf(graph, catalogue, to.node)?.port === to.port
-  const afterwards = startsBrick && value !== undefined ? runAfter(context, { node: id, port: value }, to.node) : undefined
+  const isControl = controlInputOf(graph, catalogue, to.node)?.port === to.port
+  const afterwards = isControl && value !== undefined ? runAfter(context, { node: id, port: value }, to.node) : undefined
   return afterwards ?? { reason: reasons[0] ?? texts.noPort(describeBrick(graph, catalogue, id), false, isSignal) }
 }
 

@@ -1,5 +1,6 @@
 import { type Catalogue, type CompileResult, compile, type Graph } from '@/engine/core'
 import { addAgreements } from './add-agreements'
+import { awaitValues } from './await-values'
 import { fitOptions } from './fit-options'
 import { followPorts } from './follow-ports'
 import { provideTrigger, startSources } from './provide-trigger'
@@ -14,13 +15,14 @@ const STEPS: readonly PlumbingStep[] = [
   followPorts,
   fitOptions,
   reviseAgreements,
+  awaitValues,
   addAgreements,
   reviseAgreements,
   releaseChecks,
 ]
 
 /**
- * Completes an edit with the trigger, the agreements and the wires that it calls for. Only what the edit changed is acted on, so a gap that
+ * Completes an edit with the trigger, the agreements, the waits and the wires that it calls for. Only what the edit changed is acted on, so a gap that
  * was in `before` stays. The definitions of all bricks must have loaded.
  *
  * @example

@@ -14,7 +14,9 @@ import { readsOnly } from './propose-field'
 /** Returns the reader after the brick `source` that already reads the field at `location` of its response. */
 export function findFieldReader(graph: Graph, source: string, text: string, location: Location, nowMs: number): GraphNode | undefined {
   const readers = graph.wires.flatMap(({ from, to }) => (from.node === source ? (findReader(graph, to.node) ?? []) : []))
-  return readers.find(({ node, format }) => {
+  return readers.find(({ node, format, confirmed }) => {
+    // An empty field gives no result to compare, so its path has to match.
+    if (node.config.mayBeEmpty && confirmed?.value.path === formatPath(location)) return true
     const choices = choicesOfReader(format, node.config, text)
     return choices.value !== undefined && readsOnly(proposeSource(text, choices, { nowMs }), location)
   })?.node
