@@ -11,7 +11,7 @@ const RESULT_MESSAGES: Readonly<Record<string, string>> = {
 }
 
 /**
- * Completes a brick that was just wired, where its defaults cannot work with that wire. A Max age
+ * Completes a brick that was just wired, where its defaults cannot work with that wire. A Condition on a boolean tests “is true”. A Max age
  * after a CSV column gets the time of that row. An Answer gets the trigger’s request and protocol. Safe calls after a list pays
  * each item, and a message with the result of a write says what that is.
  */
@@ -31,6 +31,13 @@ export function adaptAddedBrick(graph: Graph, views: Readonly<Record<string, Nod
     const isFromWrite = from !== undefined && views[from.node]?.outputs.delivered === 'signal'
     const message = isFromWrite ? RESULT_MESSAGES[from.port] : undefined
     return message === undefined ? graph : setNamed(graph, id, 'message', message).graph
+  }
+  // The guide runs no plumbing, so `fitOptions` does not reach a Condition that is added beside it.
+  if (node?.brick === 'condition') {
+    const left = sourceOf(id, 'left')
+    const isBoolean = left && views[left.node]?.outputs[left.port] === 'bool'
+    const isUntouched = node.config.operator === undefined && !node.config.right && !sourceOf(id, 'right')
+    return isBoolean && isUntouched ? setNamed(graph, id, 'operator', 'is_true').graph : graph
   }
   const csv = node?.brick === 'max-age' && !sourceOf(id, 'time') ? nodeOf(sourceOf(id, 'value')?.node) : undefined
   if (csv?.brick !== 'csv' || !csv.config.column) return graph
