@@ -19,7 +19,7 @@ export function withEmptyValues(brick: Brick): Brick {
   return {
     ...brick,
     config: schema.extend({ mayBeEmpty }),
-    settingConditions: { ...brick.settingConditions, mayBeEmpty: { mayBeEmpty: [true, false] } },
+    settingConditions: { ...brick.settingConditions, mayBeEmpty: { mayBeEmpty: ['true', 'false'] } },
     outputs(context) {
       const outputs = typeof brick.outputs === 'function' ? brick.outputs(context) : brick.outputs
       const config: Config = context.config

@@ -1,10 +1,11 @@
 'use client'
 import { EdgeLabelRenderer, useStore } from '@xyflow/react'
 import { useMemo } from 'react'
-import { type Catalogue, portLabel, wireName } from '@/engine/core'
+import { type Catalogue, portLabel } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { agreedValue, outlierNote, traceOf, wasJudged } from '../dry-run/view'
 import { type Label, linesOf, placeLabels } from '../edit/layout/label-positions'
+import { valueNameOf } from '../frequency/condition-subject'
 import { useSs58Prefix } from '../show/use-chains'
 import { formatPortValue } from '../show/values'
 import { useEditor } from '../state/context'
@@ -67,7 +68,7 @@ export function LabelsLayer() {
 /** Returns the label for the value that a wire carried, or none if the wire only signals a run. */
 function labelOf(
   { id, data }: WireEdge,
-  { graph, result, compiled }: CompletedDryRun,
+  { graph, result }: CompletedDryRun,
   catalogue: Catalogue,
   seenBy: string | undefined,
   prefix: number | undefined,
@@ -96,6 +97,6 @@ function labelOf(
       ? portLabel(wire.from.port)
       : trace?.items
         ? cardTexts.items(trace.items.length)
-        : formatPortValue(value, type, { short: true, prefix, name: wireName({ node, port }, compiled.plan.steps, catalogue) ?? port })
+        : formatPortValue(value, type, { short: true, prefix, name: valueNameOf({ node, port }, graph, catalogue) ?? port })
   return [{ wire: id, points, reach: perWorker ? WIRE_HALF_WIDTH.ribbon : WIRE_HALF_WIDTH.wire, texts: [text] }]
 }

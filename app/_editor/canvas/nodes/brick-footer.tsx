@@ -5,9 +5,9 @@ import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { cx } from '@/app/_ui/cx'
 import type { PortValues } from '@/bricks/kit'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { wireName } from '@/engine/core'
 import { isBrickFinished } from '../../dry-run/progress'
 import { staleReason } from '../../dry-run/stale-reason'
+import { valueNameOf } from '../../frequency/condition-subject'
 import { useSs58Prefix } from '../../show/use-chains'
 import { exactNumberOf, formatElapsed, formatPortValue } from '../../show/values'
 import { useEditor } from '../../state/context'
@@ -91,7 +91,7 @@ function Outcome({ brickLayout, id }: { brickLayout: BrickLayout; id: string }) 
   // Every target of a brick has a slot, and the first one’s gas is shown.
   const writes = slots.filter((slot) => slots.find(({ node }) => node === slot.node) === slot && traitsOf(slot.chain).hasGas)
   const gas = writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, 0)
-  const nameOf = (port: string) => wireName({ node: id, port }, run.compiled.plan.steps, catalogue) ?? port
+  const nameOf = (port: string) => valueNameOf({ node: id, port }, run.graph, catalogue) ?? port
   // A green check mark would read as “the condition holds”, whichever branch was taken.
   const hasBranched = succeeded && trace !== undefined && branchTaken(brickLayout, trace.outputs) !== undefined
   const SuccessIcon = hasBranched ? Split : CircleCheck
