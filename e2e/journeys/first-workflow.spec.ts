@@ -40,6 +40,7 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
   // The list may show the failing deployments of other tests.
   const forgetList = page.waitForURL(/\/w\//).then(() => red.evaluate((seen) => seen.clear()))
   await Promise.all([buildRainPayout(page, label), forgetList])
+  for (const title of ['Interval', 'HTTP fetch', 'Contract write']) await expect(brick(page, title)).toBeInViewport({ ratio: 0.99 })
   await button('Back to real data').click()
   expect(await listRed()).toEqual([])
 

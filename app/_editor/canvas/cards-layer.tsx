@@ -2,6 +2,7 @@
 import { ViewportPortal } from '@xyflow/react'
 import { Blocks, Globe, Lock } from 'lucide-react'
 import { useMemo } from 'react'
+import { boxesOf } from '../edit/layout/group-frame'
 import { reachOf } from '../edit/reach'
 import { summariseGraph } from '../edit/summary'
 import { useChainName } from '../show/use-chains'
@@ -10,11 +11,9 @@ import { editorTexts } from '../texts'
 import { cardTexts } from '../texts/cards'
 import { useZoneOutlines } from './elements-context'
 import { useBrickLayouts } from './nodes/brick-layouts-context'
+import { CARD_SIZE, summaryCardBox } from './summary-card-box'
 
-const WIDTH = 404
-const TOP_GAP = 52
-
-/** The “In words” card, below the lowest brick. */
+/** The “In words” card, below the first bricks. */
 export function CardsLayer() {
   const brickLayouts = useBrickLayouts()
   const zoneOutlines = useZoneOutlines()
@@ -27,14 +26,10 @@ export function CardsLayer() {
   const sentences = useMemo(() => summariseGraph(graph, catalogue, compiled, n, nameChain), [graph, catalogue, compiled, n, nameChain])
   // A workflow that cannot run yet would be described with gaps, or with the examples that stand in for its missing settings.
   if (!compiled.result.ok || sentences.length === 0 || isGuideOpen) return null
-  const left = Math.min(...zoneOutlines.map(({ box }) => box.x), ...graph.nodes.map(({ position }) => position.x)) + 12
-  const bottom = Math.max(
-    ...zoneOutlines.map(({ caption }) => caption.y),
-    ...graph.nodes.map(({ id, position }) => position.y + (brickLayouts.get(id)?.height ?? 0)),
-  )
+  const { x, y } = summaryCardBox([...boxesOf(graph, brickLayouts).values()], zoneOutlines)
   return (
     <ViewportPortal>
-      <SummaryCard sentences={sentences} left={left} top={bottom + TOP_GAP} />
+      <SummaryCard sentences={sentences} left={x} top={y} />
     </ViewportPortal>
   )
 }
@@ -45,7 +40,7 @@ function SummaryCard({ sentences, left, top }: { sentences: readonly string[]; l
   const permissions = useEditor((state) => state.compiled.result.compiled?.permissions)
   const reach = reachOf(graph, catalogue, permissions)
   return (
-    <section className="canvas-card nopan nodrag" style={{ left, top, width: WIDTH }}>
+    <section className="canvas-card nopan nodrag" style={{ left, top, width: CARD_SIZE.width }}>
       <h3 className="font-strong text-sm">{cardTexts.inWords}</h3>
       <p className="mt-1.5 text-ink-2 text-xs leading-relaxed">{sentences.join(' ')}</p>
       {permissions && (

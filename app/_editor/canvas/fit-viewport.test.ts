@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { brickBox, fitViewport } from './fit-viewport'
+import { brickBox, fitViewport, followBricks } from './fit-viewport'
 import type { BrickNode } from './flow-elements'
-import { isInView, keepInView, READABLE_ZOOM } from './keep-in-view'
+import { isInView, keepInView, READABLE_ZOOM, WHOLE_GRAPH_ZOOM } from './keep-in-view'
 
 const area = { x: 16, y: 16, width: 876, height: 740 }
 const bricksAt = (xs: number[], triggerAt = 0) =>
@@ -24,6 +24,7 @@ it('leaves room on a phone for the card below a single brick', () => {
 it('opens a workflow whole while it stays readable, and a longer one from its start', () => {
   expect(fitted(bricksAt([0, 300, 600])).zoom).toBe(1)
   expect(visible(bricksAt([0, 320, 640, 960]))).toEqual([true, true, true, true])
+  expect(fitted(bricksAt([0, 700, 1300])).zoom).toBeCloseTo(876 / 1500)
   expect(fitted(bricksAt([0, 700, 1400]))).toMatchObject({ zoom: READABLE_ZOOM, x: 16 })
 })
 
@@ -55,6 +56,16 @@ it('zooms out for a panel only while bricks stay readable, and then keeps the se
   expect(keepInView(bricks, undefined, view, belowBar)?.zoom).toBeCloseTo(640 / 720)
   const small = { ...belowBar, height: 300 }
   const next = keepInView(bricks, boxAt(540), view, small) ?? view
-  expect(next.zoom).toBe(READABLE_ZOOM)
+  expect(next.zoom).toBe(WHOLE_GRAPH_ZOOM)
   expect(isInView(boxAt(540), next, small)).toBe(true)
+})
+
+it.each([
+  ['stays if the new brick is visible', [0, 400], undefined],
+  ['shows the whole workflow if that is readable', [0, 1100], [true, true]],
+  ['pans to the new brick of a long workflow', [0, 3000], [false, true]],
+])('after an edit, the view %s', (_, xs, expected) => {
+  const nodes = bricksAt(xs)
+  const next = followBricks({ zoneOutlines: [], nodes, area }, new Set(['brick-1']), view)
+  expect(next && nodes.map((node) => isInView(brickBox(node), next, area))).toEqual(expected)
 })

@@ -1,8 +1,10 @@
 import type { Viewport } from '@xyflow/react'
 import { type Box, boundsOf } from '@/app/_graph/geometry'
 
-/** The smallest zoom that the editor chooses by itself. */
+/** The zoom at which the editor shows a part of a workflow that is too big to show whole. */
 export const READABLE_ZOOM = 0.7
+/** Down to this zoom, showing the whole workflow is better than cutting it off. */
+export const WHOLE_GRAPH_ZOOM = 0.55
 
 /** Rounding must not count as being covered, px. */
 const TOLERANCE = 1
@@ -42,7 +44,7 @@ export function keepInView(bricks: readonly Box[], anchor: Box | undefined, view
   const bounds = boundsOf(bricks)
   if (!bounds || isInView(bounds, view, area)) return undefined
   const fittingZoom = Math.min(area.width / bounds.width, area.height / bounds.height)
-  const zoom = Math.min(view.zoom, Math.max(READABLE_ZOOM, fittingZoom))
+  const zoom = Math.min(view.zoom, Math.max(WHOLE_GRAPH_ZOOM, fittingZoom))
   const corner = onScreen(bounds, view)
   const panned = panToShow(bounds, { zoom, x: corner.x - bounds.x * zoom, y: corner.y - bounds.y * zoom }, area)
   return anchor ? panToShow(anchor, panned, area) : panned

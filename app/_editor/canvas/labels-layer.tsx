@@ -12,14 +12,12 @@ import { useEditor } from '../state/context'
 import type { CompletedDryRun } from '../state/dry-run'
 import { cardTexts } from '../texts/cards'
 import { useCanvasElements } from './elements-context'
+import { captionBox } from './fit-viewport'
 import { LARGE_GRAPH_BRICKS, OVERVIEW_ZOOM, type WireEdge } from './flow-elements'
 import { sourceOf } from './nodes/brick-outcome'
 
 /** Half the drawn width of a ribbon (a wire with one strand per worker) and of a single wire, px. */
 const WIRE_HALF_WIDTH = { ribbon: 12, wire: 1 }
-
-/** The room that the longest caption of a zone takes, px. */
-const CAPTION_SIZE = { width: 240, height: 28 }
 
 /** Above this many bricks, labels are hidden during a drag. */
 const MAX_BRICKS_FOR_LIVE_LABELS = 30
@@ -44,7 +42,7 @@ export function LabelsLayer() {
         edges: zoneOutlines.flatMap(({ outlines }) => outlines.flatMap((outline) => linesOf([...outline, ...outline.slice(0, 1)]))),
         boxes: [
           ...nodes.map(({ position, data: { brickLayout } }) => ({ ...position, width: brickLayout.width, height: brickLayout.height })),
-          ...zoneOutlines.map(({ caption }) => ({ ...caption, ...CAPTION_SIZE })),
+          ...zoneOutlines.map(captionBox),
         ],
       },
     )

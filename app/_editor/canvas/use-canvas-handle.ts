@@ -7,11 +7,12 @@ import { editGroup, groupOf } from '../edit/groups'
 import { boxesOf } from '../edit/layout/group-frame'
 import { useEditorStore } from '../state/context'
 import type { CanvasElements } from './elements-context'
-import { brickBox, fitViewport, MIN_ZOOM } from './fit-viewport'
+import { brickBox, captionBox, fitViewport, followBricks, MIN_ZOOM, type Scene } from './fit-viewport'
 import { LARGE_GRAPH_BRICKS, OVERVIEW_ZOOM } from './flow-elements'
 import { focusBrick, focusPane, topCanvas, userInputCount, viewportAnimationMs } from './focus-brick'
 import { isInView, keepInView, panToShow } from './keep-in-view'
 import { nextBrickPopoverPosition, wirePopoverPosition } from './popover-positions'
+import { CARD_SIZE } from './summary-card-box'
 import { uncoveredAreaOf } from './uncovered-area'
 import { createZoomTarget } from './zoom-target'
 
@@ -35,11 +36,22 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
     return areaRef.current
   }, [flowStore])
 
+  const sceneIn = useCallback(
+    (area: Box): Scene => {
+      const { zoneOutlines, nodes, groups, notes } = elementsRef.current
+      // The card appears once the workflow compiles, so its room is kept free before that. A guide replaces it.
+      const cardHeights = cardBoxesOf(flowStore.getState().domNode).map(({ height }) => height)
+      const cardHeight = store.getState().guide ? 0 : Math.max(CARD_SIZE.height, ...cardHeights)
+      return { zoneOutlines, nodes, parts: [...groups, ...notes], cardHeight, area }
+    },
+    [elementsRef, flowStore, store],
+  )
+
   const fitTo = useCallback(
     (ids?: readonly string[], options: { staysReadable?: boolean; anchorId?: string | undefined } = {}) => {
       zoomTarget.cancel()
       const area = measureArea()
-      const { zoneOutlines, nodes, groups, notes } = elementsRef.current
+      const { nodes, groups, notes } = elementsRef.current
       if (!area) return
       if (ids) {
         // React Flow has no brick nodes in the overview, so the bounds come from the canvas elements.
@@ -48,10 +60,21 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
         const minZoom = nodes.length > LARGE_GRAPH_BRICKS ? MIN_ZOOM.large : MIN_ZOOM.small
         const { x, y, zoom } = getViewportForBounds(bounds, area.width, area.height, minZoom, 1, 0.2)
         void flow.setViewport({ x: x + area.x, y: y + area.y, zoom }, { duration: viewportAnimationMs() })
-      } else if (nodes.length > 0)
-        void flow.setViewport(fitViewport({ zoneOutlines, nodes, parts: [...groups, ...notes], area, ...options }))
+      } else if (nodes.length > 0) void flow.setViewport(fitViewport({ ...sceneIn(area), ...options }))
     },
-    [flow, measureArea, elementsRef, toCanvasId, zoomTarget],
+    [flow, measureArea, elementsRef, toCanvasId, zoomTarget, sceneIn],
+  )
+
+  const follow = useCallback(
+    (ids: ReadonlySet<string>) => {
+      // The bricks are drawn in the next frame.
+      requestAnimationFrame(() => {
+        const area = measureArea()
+        const next = area && area.width > 0 && area.height > 0 && followBricks(sceneIn(area), ids, flow.getViewport())
+        if (next) void flow.setViewport(next)
+      })
+    },
+    [flow, measureArea, sceneIn],
   )
 
   const uncover = useCallback(() => {
@@ -61,8 +84,9 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
     const view = flow.getViewport()
     const wereVisible = elementsRef.current.nodes.filter((node) => isInView(brickBox(node), view, areaBefore))
     const selected = wereVisible.find((node) => node.selected)
-    const cards = cardBoxesOf(flowStore.getState().domNode).filter((card) => isInView(card, view, areaBefore))
-    const next = keepInView([...wereVisible.map(brickBox), ...cards], selected && brickBox(selected), view, area)
+    const texts = [...cardBoxesOf(flowStore.getState().domNode), ...elementsRef.current.zoneOutlines.map(captionBox)]
+    const visibleTexts = texts.filter((box) => isInView(box, view, areaBefore))
+    const next = keepInView([...wereVisible.map(brickBox), ...visibleTexts], selected && brickBox(selected), view, area)
     if (next) void flow.setViewport(next)
   }, [flow, flowStore, measureArea, elementsRef])
 
@@ -109,6 +133,7 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
           const [anchorId] = store.getState().selection
           fitTo(undefined, { staysReadable: true, anchorId })
         },
+        follow,
         uncover,
         zoomBy: (factor) => void flow.zoomTo(zoomTarget.by(factor, flow.getZoom(), STEP_MS), { duration: STEP_MS }),
         middle: () => middleOf(flow),
@@ -132,7 +157,7 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
       },
     })
     return () => store.getState().set({ canvas: undefined })
-  }, [flow, fitTo, uncover, reveal, store, elementsRef, zoomTarget, toCanvasId, readOnly])
+  }, [flow, fitTo, follow, uncover, reveal, store, elementsRef, zoomTarget, toCanvasId, readOnly])
 }
 
 /** The cards among the bricks, such as “In words”, in canvas coordinates. */

@@ -36,8 +36,14 @@ export function ZonesLayer() {
             )
           })}
         </svg>
+      </div>
+      <div className="zone-captions" aria-hidden="true">
         {zoneOutlines.map(({ zone, caption }) => (
-          <span key={zone} className="absolute whitespace-nowrap" style={{ left: caption.x + 12, top: caption.y + 8 }}>
+          <span
+            key={zone}
+            className="absolute flex whitespace-nowrap rounded-1 bg-canvas px-1"
+            style={{ left: caption.x + 8, top: caption.y + 10 }}
+          >
             <ZoneCaption
               zone={zone}
               kinds={kinds.split(',')}

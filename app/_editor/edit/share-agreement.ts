@@ -3,7 +3,8 @@ import type { Brick } from '@/bricks/kit'
 import { findBrick, type Graph, type GraphNode, type PortRef, type Wire } from '@/engine/core'
 import type { GraphContext } from './add-after'
 import { avoidOverlap } from './layout/avoid-overlap'
-import { makeRoomAfter } from './layout/place-next'
+import { makeRoomAfter } from './layout/make-room'
+import { placeInRow } from './layout/place-next'
 import { addNode, connect, samePort } from './nodes'
 
 /** An agree brick to add, and the id to base its own on. */
@@ -30,7 +31,8 @@ export function shareAgreement(context: GraphContext, to: PortRef, agreement: Ne
   )
   const shared = existing ? { graph, id: existing.id } : addAgreement(context, source, agreement)
   const wires = shared.graph.wires.map((wire) => (moving.includes(wire) ? { ...wire, from: valuePortOf(shared.id) } : wire))
-  return { graph: avoidOverlap(graph, { graph: { ...shared.graph, wires } }, catalogue, context.views).graph, id: shared.id }
+  const roomy = makeRoomAfter({ ...context, graph: { ...shared.graph, wires } }, shared.id)
+  return { graph: avoidOverlap(graph, { graph: roomy }, catalogue, context.views).graph, id: shared.id }
 }
 
 /** Every agree brick has one input and one output of this name. */
@@ -44,8 +46,7 @@ function canStandIn({ catalogue }: GraphContext, node: GraphNode, { brick: wante
 }
 
 function addAgreement(context: GraphContext, source: PortRef, { brick, config, id }: NewAgreement): { graph: Graph; id: string } {
-  const room = makeRoomAfter(context, source.node, brick)
-  const added = addNode(room.graph, brick, room.place, { ...config }, id)
+  const added = addNode(context.graph, brick, placeInRow(context, source.node), { ...config }, id)
   return { graph: connect(added.graph, source, valuePortOf(added.id)).graph, id: added.id }
 }
 

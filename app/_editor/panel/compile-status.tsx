@@ -6,19 +6,22 @@ import { Skeleton } from '@/app/_ui/display/skeleton'
 import { shortenId } from '../../_ui/format'
 import { reachOf } from '../edit/reach'
 import { useEditor, useEditorStore } from '../state/context'
+import { nextStepOf } from '../state/shown-problems'
 import { useBundleId } from '../state/use-bundle-id'
 import { editorTexts } from '../texts'
 
-/** Once the graph compiles, shows its bundle id and what the bundle may access. */
+/** Once the graph compiles and needs no further step, shows its bundle id and what the bundle may access. */
 export function CompileStatus() {
   const { result } = useEditor((state) => state.compiled)
   const bundleId = useBundleId()
+  const hasNextStep = useEditor((state) => nextStepOf(state) !== undefined)
   const store = useEditorStore()
   // This is recomputed only after a new compile result, because moving a brick cannot change what the graph accesses.
   const reach = useMemo(() => {
     const { history, catalogue } = store.getState()
     return reachOf(history.present, catalogue, result.compiled?.permissions)
   }, [store, result])
+  if (hasNextStep) return null
   return (
     <span className="flex items-center gap-4 whitespace-nowrap">
       {result.ok && (

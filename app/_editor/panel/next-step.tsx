@@ -6,14 +6,14 @@ import { useStepName } from '../show/step-names'
 import { useRevealProblem } from '../show/use-reveal-problem'
 import { useEditor } from '../state/context'
 import type { Problem } from '../state/problems'
-import { shownProblems } from '../state/shown-problems'
+import { nextStepOf } from '../state/shown-problems'
 import { problemTexts } from '../texts/problems'
 import { useFix } from '../use-fix'
 import { useOfferedFixes } from '../use-offered-fixes'
 
 /** The first step that the workflow still needs. A click leads to its field, or does it if there is nothing to enter or choose. */
 export function NextStep() {
-  const step = useEditor((state) => (state.readOnly ? undefined : shownProblems(state).find(({ kind }) => kind !== 'warning')))
+  const step = useEditor(nextStepOf)
   const nameOf = useStepName()
   const reveal = useRevealProblem()
   const applyFix = useFix()

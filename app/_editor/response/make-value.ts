@@ -71,7 +71,9 @@ function finish(store: EditorStore, value: PortRef, drop: FieldDrop | undefined)
   select([value.node])
   set({ aside: 'brick' })
   // A dropped value is where the user is looking, so the view stays.
-  if (!drop) canvas?.focus(value.node)
+  if (drop || !canvas) return
+  requestAnimationFrame(() => canvas.fitReadably())
+  canvas.focus(value.node)
 }
 
 function wireValue(store: EditorStore, value: PortRef, brick: string): void {

@@ -16,6 +16,8 @@ export interface CanvasHandle {
   fit: (ids?: readonly string[]) => void
   /** Shows as much of the workflow as stays readable, and always the selected brick. */
   fitReadably: () => void
+  /** Moves the view, if necessary, to show bricks that an edit has just added or moved. */
+  follow: (ids: ReadonlySet<string>) => void
   /** Moves the view if a panel has come to cover bricks that were visible. */
   uncover: () => void
   zoomBy: (factor: number) => void

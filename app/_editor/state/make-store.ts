@@ -73,9 +73,18 @@ export function makeStore(
       if (expandGraph(get().history.present).graph.nodes.length <= SYNC_COMPILE_MAX_BRICKS) compileNow()
       else timer = setTimeout(compileNow, COMPILE_DEBOUNCE_MS)
     }
+    /** The view follows every edit that adds bricks, whether the user or the editor made it, and the bricks that moved to make room. */
+    function followAddedBricks(before: Graph) {
+      const { history, canvas } = get()
+      if (!canvas || history.present.nodes === before.nodes) return
+      const positions = new Map(before.nodes.map(({ id, position }) => [id, position]))
+      const changed = history.present.nodes.filter(({ id, position }) => positions.get(id) !== position)
+      if (changed.some(({ id }) => !positions.has(id))) canvas.follow(new Set(changed.map(({ id }) => id)))
+    }
     const plumber = makePlumber(get, plumbing, (present) => {
       const { history } = get()
       show({ ...history, present })
+      followAddedBricks(history.present)
       noticeWeakenedWrites(store, history.past.at(-1) ?? history.present)
     })
     /** Goes to another point in the history, where no plumbing is owed. */
@@ -116,6 +125,7 @@ export function makeStore(
         const { graph: edited, selection } = followFrequencies(get(), typeof edit === 'function' ? edit(history.present) : edit)
         const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
         if (next) show(record(history, next, now(), merge), selection)
+        followAddedBricks(history.present)
         plumber.noteEdit(history.present, merge)
         noticeWeakenedWrites(store, history.present)
       },

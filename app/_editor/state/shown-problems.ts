@@ -23,6 +23,10 @@ export function shownProblems({
   return shown
 }
 
+/** The first step that the workflow still needs. A workflow that is only shown has none. */
+export const nextStepOf = (state: Pick<EditorState, 'compiled' | 'beforeTyping' | 'readOnly'>): Problem | undefined =>
+  state.readOnly ? undefined : shownProblems(state).find(({ kind }) => kind !== 'warning')
+
 /** Returns the problem that stands for several: a wrong entry, else a step, else a warning. */
 export const mostUrgent = (problems: readonly Problem[]): Problem | undefined =>
   problems.find(({ kind }) => kind === 'wrong') ?? problems.find(({ kind }) => kind === 'unfinished') ?? problems[0]

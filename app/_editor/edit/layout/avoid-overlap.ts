@@ -10,7 +10,7 @@ import { moveParts, shiftedBy } from './move-parts'
 /** Bricks that are closer than this count as overlapping, px. */
 const MIN_GAP = 8
 /** The gap above a brick that had to move, which leaves room for a zone’s caption and a signal wire, px. */
-const GAP_BELOW = 48
+const GAP_BELOW = 32
 /** The assumed size of a brick whose definition has not loaded yet. */
 const UNKNOWN_SIZE = { width: SIZE.wide, height: 272 }
 

@@ -1,15 +1,14 @@
-import { type BrickLayout, brickLayoutOf, type PortLayout } from '@/app/_graph/brick-layout'
+import { type BrickLayout, brickLayoutOf, type PortLayout, SIZE } from '@/app/_graph/brick-layout'
 import { autoWirePortsOf } from '@/app/_graph/custom-bricks'
 import { type Point, snap } from '@/app/_graph/geometry'
 import type { Brick } from '@/bricks/kit'
 import { type Catalogue, findBrick, type Graph, type GraphNode } from '@/engine/core'
 import type { GraphContext } from '../add-after'
-import { pushRight } from '../nodes'
 import { usedPorts } from '../used-ports'
 
 const NO_WIRES = { inputs: [], outputs: [] }
-const GAP_X = 94
-const GAP_Y = 48
+export const GAP_X = 94
+export const GAP_Y = 40
 const MIN_OFFSET_Y = 160
 
 /** The output that the next brick connects to: the brick’s value, or else the signal that starts later bricks. */
@@ -51,7 +50,7 @@ export function freePosition({ nodes }: Graph, side: 'left' | 'right'): Point {
 }
 
 /** The size of a brick’s card, with the footer that a dry run adds. */
-const sizeOf = ({ graph, catalogue, views }: GraphContext, node: GraphNode): BrickLayout =>
+export const sizeOf = ({ graph, catalogue, views }: GraphContext, node: GraphNode): BrickLayout =>
   brickLayoutOf(node, findBrick(catalogue, node.brick, node.version), views[node.id], usedPorts(graph.wires)(node.id), true)
 
 /** The position for a trigger above the brick that it starts. Undefined if either is not in the graph. */
@@ -62,28 +61,30 @@ export function placeAbove(context: GraphContext, triggerId: string, startedId: 
   return snap({ x: started.position.x + (sizeOf(context, started).width - width) / 2, y: started.position.y - height - GAP_Y })
 }
 
-/** Returns the position for a brick right of another, and the graph with the bricks beyond that one shifted to make room. */
-export function makeRoomAfter(context: GraphContext, id: string, next: Brick): { graph: Graph; place: Point } {
-  const { graph } = context
-  const node = graph.nodes.find((one) => one.id === id)
-  if (!node) return { graph, place: freePosition(graph, 'right') }
-  const right = node.position.x + sizeOf(context, node).width
-  const place = snap({ x: right + GAP_X, y: node.position.y })
-  const { width } = brickLayoutOf({ ...node, config: {} }, next, undefined, NO_WIRES, false)
-  const nearest = Math.min(...graph.nodes.map(({ position }) => position.x).filter((x) => x >= right))
-  const missingWidth = place.x + width + GAP_X - nearest
-  return { graph: missingWidth > 0 ? pushRight(graph, right, missingWidth) : graph, place }
+/** The position right of a brick, in its row. */
+export function placeInRow(context: GraphContext, id: string): Point {
+  const node = context.graph.nodes.find((one) => one.id === id)
+  if (!node) return freePosition(context.graph, 'right')
+  return snap({ x: node.position.x + sizeOf(context, node).width + GAP_X, y: node.position.y })
 }
 
 /**
- * The position for a brick that has been wired after another. If the other’s signal starts it, it also goes one row down, because a signal
- * leaves at the bottom and enters at the top. Its value can then pass below the other brick.
+ * The position for a brick that has been wired after another. A signal leaves at the bottom and enters at the top, so a brick that the
+ * other starts goes below it, beside any that it already starts. If it also takes the other’s value, it goes one column further right.
  */
 export function placeWired(context: GraphContext, origin: string, id: string, brick: Brick): Point {
   const { graph, catalogue } = context
   const beside = placeBeside(graph, catalogue, origin, brick)
   const node = graph.nodes.find((one) => one.id === origin)
-  const isStarted = graph.wires.some(({ from, to }) => from.node === origin && to.node === id && to.port === 'run')
-  const isInSameRow = beside.y === node?.position.y
-  return snap(node && isStarted && isInSameRow ? { ...beside, y: beside.y + sizeOf(context, node).height + GAP_Y } : beside)
+  const leaving = graph.wires.filter(({ from }) => from.node === origin)
+  const started = new Set(leaving.filter(({ to }) => to.port === 'run').map(({ to }) => to.node))
+  if (!node || !started.has(id) || beside.y !== node.position.y) return snap(beside)
+  const y = node.position.y + sizeOf(context, node).height + GAP_Y
+  const takesValue = leaving.some(({ to }) => to.node === id && to.port !== 'run')
+  const siblings = graph.nodes.filter((one) => one.id !== id && started.has(one.id) && Math.abs(one.position.y - y) < MIN_OFFSET_Y)
+  // A card widens when its settings are filled in, so each sibling is given the room of a wide one.
+  return snap({
+    x: Math.max(takesValue ? beside.x : node.position.x, ...siblings.map(({ position }) => position.x + SIZE.wide + GAP_Y)),
+    y,
+  })
 }

@@ -20,8 +20,10 @@ it.each([
     expect(['condition.left', `${brick}.${port}`, `${brick}.run`].map(builder.sourceOf)).toEqual([AGREED, AGREED, 'condition.true'])
     expect(builder.errors()).toEqual([])
     expect([...builder.state().selection]).toEqual([brick])
-    const xs = ['auto-agree', 'condition', brick].map((id) => builder.graph().nodes.find((node) => node.id === id)?.position.x ?? 0)
-    expect(xs).toEqual([...new Set(xs)].toSorted((a, b) => a - b))
+    const positionOf = (id: string) => builder.graph().nodes.find((node) => node.id === id)?.position ?? { x: 0, y: 0 }
+    expect(positionOf('condition').x).toBeGreaterThan(positionOf('auto-agree').x)
+    expect(positionOf(brick).x).toBe(positionOf('condition').x)
+    expect(positionOf(brick).y).toBeGreaterThan(positionOf('condition').y)
     builder.state().undo()
     expect(builder.graph()).toBe(before)
   }

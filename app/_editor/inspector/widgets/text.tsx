@@ -2,6 +2,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { Combo, type ComboOption } from '@/app/_ui/controls/combo'
 import { TextInput } from '@/app/_ui/controls/text-input'
+import { cx } from '@/app/_ui/cx'
 import { secretReference } from '@/bricks/kit'
 import { WidgetFrame } from './frame'
 import { SecretButton } from './secret-button'
@@ -79,10 +80,12 @@ export function UrlWidget({ request, ...props }: WidgetProps & { request?: UrlRe
   const text = textOf(shownValue(props))
   return (
     <WidgetFrame props={props} help={request?.help}>
-      <div className="flex items-center gap-1">
+      {/* With a request, the buttons go below the URL, which needs the whole width. */}
+      <div className={cx('flex items-center gap-1', request && 'flex-wrap *:first:basis-full')}>
         <TextInput
           ref={input}
           mono
+          title={text}
           inputMode="url"
           value={text}
           placeholder={field.schema.placeholder}
