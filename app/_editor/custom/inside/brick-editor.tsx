@@ -2,6 +2,7 @@
 import { Plus } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { useAskBeforeUnload } from '@/app/_client/reload/use-ask-before-unload'
 import { Button } from '@/app/_ui/controls/button'
 import { Tabs } from '@/app/_ui/controls/tabs'
 import { ErrorBoundary } from '@/app/_ui/layout/error-boundary'
@@ -67,12 +68,7 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
   const isChanged = !same(graph, initialGraph) || !same(details, original)
 
   useEffect(() => void (selected !== '' && setTab('settings')), [selected])
-  useEffect(() => {
-    if (!isChanged) return
-    const warn = (event: BeforeUnloadEvent) => event.preventDefault()
-    addEventListener('beforeunload', warn)
-    return () => removeEventListener('beforeunload', warn)
-  }, [isChanged])
+  useAskBeforeUnload(isChanged)
 
   const save = useMutation(async (version: number | 'copy') => {
     const name = currentDetails.name.trim()
