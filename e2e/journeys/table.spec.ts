@@ -24,7 +24,7 @@ test('a table of pairs is filled in a template’s form, edited by keyboard, and
   await expect(cell('Pair, row 3')).toBeFocused()
   await expect(cell('Pair, row 2')).toHaveAttribute('aria-invalid', 'true')
   expect(await findSeriousViolations(page)).toEqual([])
-  await page.getByRole('button', { name: 'Row 2 repeats “BTC/USD” of row 1.' }).click()
+  await page.getByRole('button', { name: /^Row 2 repeats “BTC\/USD” of row 1/ }).click()
   for (const key of ['Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(cell('Pair, row 2')).toHaveValue('SOL/USD')
   await expect(page.getByText('Compiles')).toBeVisible()
