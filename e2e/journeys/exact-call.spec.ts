@@ -71,7 +71,7 @@ test('a user enters the three weights, deploys, and reads 5000, 3000 and 2000 ba
   })
 
   await test.step('the exact call follows the field', async () => {
-    const field = page.getByRole('textbox', { name: 'weights' })
+    const field = page.getByRole('textbox', { name: 'weights', exact: true })
     await field.fill('[5000, 3000, 2ooo]')
     await expect(field).toHaveAccessibleDescription(/weights\[2\]/)
     await field.fill(WEIGHTS)

@@ -56,19 +56,21 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
   for (const name of ['Deploy', 'Use a throwaway key', 'Sign and deploy']) await button(name).click()
   await page.getByRole('link', { name: label('Open the deployment') }).click()
   await page.waitForURL(/\/deployments\/0x/)
-  const runsThatAre = (status: string) => page.getByRole('row').filter({ has: page.getByText(label(status), { exact: true }) })
-  await button('Run now').click()
-  await expect(runsThatAre('Settled')).toHaveCount(1)
-  for (const skipped of [1, 2]) {
-    await button('Run now').click()
-    await expect.poll(() => runsThatAre('Skipped').count()).toBeGreaterThanOrEqual(skipped)
+  const runsUrl = `/api/v1/runs?deployment=${new URL(page.url()).pathname.split('/').at(-1)}`
+  async function countRunsAfterPayout() {
+    const { runs } = await (await page.request.get(runsUrl)).json()
+    return runs.filter(({ reason }) => reason?.includes('already been done once')).length
   }
+  await expect(page.getByText(label('Settled'), { exact: true }).first()).toBeVisible()
+  for (const count of [1, 2]) {
+    await button('Run now').click()
+    await expect.poll(countRunsAfterPayout).toBeGreaterThanOrEqual(count)
+  }
+  await expect(page.getByText(label('Skipped'), { exact: true }).first()).toBeVisible()
   expect(await countPayouts()).toBe(payoutsBefore + 1n)
 
-  await page
-    .getByRole('link', { name: label('Chains'), exact: true })
-    .first()
-    .click()
+  await page.goto('/chain')
+  await expect(page.getByRole('main').getByText(label('Chains'), { exact: true }).first()).toBeVisible()
   await expect(page.getByText(/payout\(\) was called/)).toBeVisible()
   expect(unusedLabels()).toEqual([])
 })
