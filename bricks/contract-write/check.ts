@@ -17,6 +17,9 @@ interface Integer {
   type: WireType | undefined
 }
 
+/** The decimals of most price feeds. */
+const USUAL_DECIMALS = 8
+
 /** The decimals of most tokens, and the default of OpenZeppelin’s ERC20. */
 const TOKEN_DECIMALS = 18
 
@@ -33,8 +36,38 @@ export const scalableIntegersOf = (config: CallConfig, inputs: InputTypes): Scal
       mayHaveFraction: type?.kind === 'price' || (type?.kind === 'decimal' && type.scale !== 0),
     }))
 
+type Amount = Extract<WireType, { kind: 'price' | 'decimal' }>
+
+/** Words the finding for an integer that receives an amount and has no decimals. */
+export type AskForDecimals = (path: string, amount: Amount, config: CallConfig) => Pick<ConfigIssue, 'path' | 'message' | 'fix'> | undefined
+
+const scaleOf = (amount: Amount): number | undefined => (amount.kind === 'decimal' ? amount.scale : undefined)
+
+const fixWith = (decimals: number, path: string, { decimalsOf }: CallConfig) => ({
+  title: `Write it with ${decimals} decimals`,
+  path: 'decimalsOf',
+  value: { ...decimalsOf, [path]: decimals },
+})
+
+/** Versions 2 to 4 propose the usual decimals for an amount that has none of its own. */
+export const proposeUsualDecimals: AskForDecimals = (path, amount, config) => ({
+  message: `“${path}” receives a ${titleOf(amount)}, but its decimals are not set. Without decimals, only integers can be written.`,
+  fix: fixWith(scaleOf(amount) ?? USUAL_DECIMALS, path, config),
+})
+
+/** Only the contract knows its decimals, so none are proposed unless the amount has its own. */
+export const askWithoutGuess: AskForDecimals = (path, amount, config) => {
+  if (isNeverScaled(path)) return undefined
+  const scale = scaleOf(amount)
+  return {
+    path: `decimalsOf.${path}`,
+    message: `Enter the decimals of “${path}”, which receives a ${titleOf(amount)}. Use 0 for whole numbers.`,
+    ...(scale !== undefined && { fix: fixWith(scale, path, config) }),
+  }
+}
+
 /** Reports decimals that match no integer, amounts without decimals, and ids with decimals. */
-export function checkDecimals(config: CallConfig, inputs: InputTypes): ConfigIssue[] {
+export function checkDecimals(config: CallConfig, inputs: InputTypes, ask: AskForDecimals): ConfigIssue[] {
   const integers = integersOf(config, inputs)
   const paths = new Set(integers.map(({ path }) => path))
   const unknown = Object.keys(config.decimalsOf)
@@ -47,11 +80,12 @@ export function checkDecimals(config: CallConfig, inputs: InputTypes): ConfigIss
         message: `No integer parameter is named “${path}”, so its decimals have no effect.`,
       }),
     )
-  return [...unknown, ...integers.flatMap((integer) => checkInteger(integer, config))]
+  return [...unknown, ...integers.flatMap((integer) => checkInteger(integer, config, ask))]
 }
 
-function checkInteger({ path, port, shape, type }: Integer, { decimalsOf, mode, signature }: CallConfig): ConfigIssue[] {
-  const issueBase = { severity: 'warning', path: `decimalsOf.${path}`, port } as const
+function checkInteger({ path, port, shape, type }: Integer, config: CallConfig, ask: AskForDecimals): ConfigIssue[] {
+  const { decimalsOf, mode, signature } = config
+  const issueBase = { severity: 'warning', path: 'decimalsOf', port } as const
   const decimals = Object.hasOwn(decimalsOf, path) ? decimalsOf[path] : undefined
   if (decimals === undefined) {
     if (mode === 'function' && type?.kind === 'decimal' && type.unit === undefined && isTokenAmount(signature, path))
@@ -60,22 +94,11 @@ function checkInteger({ path, port, shape, type }: Integer, { decimalsOf, mode, 
           ...issueBase,
           code: 'decimals_unset',
           message: `“${path}” is a token amount, which contracts count in base units. Without decimals, 25 is written as 25 base units, not 25 tokens. Most tokens have ${TOKEN_DECIMALS} decimals; set 0 to write it unscaled.`,
-          fix: { title: `Write it with ${TOKEN_DECIMALS} decimals`, path: 'decimalsOf', value: { ...decimalsOf, [path]: TOKEN_DECIMALS } },
+          fix: fixWith(TOKEN_DECIMALS, path, config),
         },
       ]
-    if (!isAmount(type) || isNeverScaled(path)) return []
-    // Only the contract knows its decimals, so none are proposed unless the amount has its own.
-    const scale = type.kind === 'decimal' ? type.scale : undefined
-    return [
-      {
-        ...issueBase,
-        code: 'decimals_unset',
-        message: `Enter the decimals of “${path}”, which receives a ${titleOf(type)}. Use 0 for whole numbers.`,
-        ...(scale !== undefined && {
-          fix: { title: `Write it with ${scale} decimals`, path: 'decimalsOf', value: { ...decimalsOf, [path]: scale } },
-        }),
-      },
-    ]
+    const question = isAmount(type) && ask(path, type, config)
+    return question ? [{ ...issueBase, code: 'decimals_unset', ...question }] : []
   }
   if (type?.kind === 'time' || !isScaledId(path, shape, decimals)) return []
   const { [path]: _, ...others } = decimalsOf
@@ -89,7 +112,7 @@ function checkInteger({ path, port, shape, type }: Integer, { decimalsOf, mode, 
   ]
 }
 
-const isAmount = (type: WireType | undefined): type is Extract<WireType, { kind: 'price' | 'decimal' }> =>
+const isAmount = (type: WireType | undefined): type is Amount =>
   type?.kind === 'price' || (type?.kind === 'decimal' && type.unit !== undefined && type.scale !== 0)
 
 /** Lists the integers within a shape, each with the wire type that supplies it. */

@@ -5,7 +5,7 @@ import { readFunction } from '../kit/abi/write-signature'
 import { acceptedTypes, checkShortTexts } from '../kit/abi/write-text'
 import type { Field } from '../kit/codec/shape'
 import { RESULT_OUTPUTS } from '../kit/definition/write-result'
-import { checkDecimals, checkPayable, scalableIntegersOf } from './check'
+import { checkDecimals, checkPayable, proposeUsualDecimals, scalableIntegersOf } from './check'
 import type { CallConfig, contractWriteConfig, version2Config } from './config'
 import { encodeCall, parametersOf } from './encode'
 import { formatSignature } from './format-signature'
@@ -16,8 +16,12 @@ import { unverifiedInputsOf } from './unverified'
 type CallSchema = z.ZodObject<Pick<typeof contractWriteConfig.shape, keyof typeof version2Config.shape>>
 
 /** Checks a call’s decimals, fixed texts and coins. `refusedAs` is the severity of a text that no run can encode. */
-export const checkCall = (context: Parameters<typeof checkShortTexts>[1] & { config: CallConfig }, refusedAs: 'error' | 'warning') => [
-  ...checkDecimals(context.config, context.inputs),
+export const checkCall = (
+  context: Parameters<typeof checkShortTexts>[1] & { config: CallConfig },
+  refusedAs: 'error' | 'warning',
+  ask = proposeUsualDecimals,
+) => [
+  ...checkDecimals(context.config, context.inputs, ask),
   ...checkShortTexts(parametersOf(context.config), context, refusedAs),
   ...checkPayable(context.config),
 ]

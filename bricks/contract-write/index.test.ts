@@ -122,6 +122,14 @@ describe('the choice of decimals', () => {
     expect(found).toMatchObject([{ code: 'decimals_unset', severity: 'warning', port: 'price', path: 'decimalsOf.price' }])
     expect(found?.[0]?.fix?.value).toEqual(decimals)
   })
+  it.each([2, 3, 4])('keeps the released finding and its fix in version %i', (version) => {
+    const brick = contractWrite.earlier?.find((earlier) => earlier.version === version)
+    const inputs = { gameId: parseType('decimal(USD)'), price: parseType('price(ETH/USD)') }
+    expect(brick?.check?.({ config: brick.config.parse({ signature }), inputs })).toMatchObject([
+      { code: 'decimals_unset', path: 'decimalsOf', port: 'gameId', fix: { value: { gameId: 8 } } },
+      { code: 'decimals_unset', path: 'decimalsOf', port: 'price', fix: { value: { price: 8 } } },
+    ])
+  })
   it('is not asked for again, nor for ids, counts and times', () => {
     expect(issues({ signature, decimalsOf: { price: 0 } }, { gameId: 'decimal', price: 'price' })).toEqual([])
     expect(issues({ signature }, { gameId: 'decimal', price: 'time' })).toEqual([])

@@ -1,6 +1,7 @@
 import { defineBrick, requireExamples, type SettleCall, type SettleContext, scaleToInteger } from '../kit'
 import { checkFixedArguments, withShapes } from '../kit/abi/argument-ports'
 import type { IntegerRule } from '../kit/codec/plain'
+import { askWithoutGuess } from './check'
 import { type ContractWriteConfig, contractWriteConfig, longSignatureConfig } from './config'
 import { checkCreMetadata, encodeCreMetadata, encodeWorkflowName } from './cre-metadata'
 import { checkCall, shared } from './definition'
@@ -67,7 +68,8 @@ export default defineBrick({
   config: longSignatureConfig,
   inputs: (config) => withShapes(shared.inputs(config), parametersOf(config)),
   check: (context) => [
-    ...(version4.check?.(context) ?? []),
+    ...checkCall(context, 'error', askWithoutGuess),
+    ...checkCre(context.config),
     ...checkFixedArguments(parametersOf(context.config), context, ruleOf(context.config, scaleToInteger)),
   ],
   settle: { ...shared.settle, call: (context) => callOf(context, ruleOf(context.config, scaleToInteger)) },
