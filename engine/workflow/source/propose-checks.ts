@@ -31,6 +31,12 @@ export const POWER_OF_TEN = /^10{0,6}(?:\.0+)?$/
 export const statesScale = (field: readonly Step[], texts: readonly (string | undefined)[]): boolean =>
   /curr|ccy|unit/.test(nameOf(field)) || EXPONENT_NAME.test(nameOf(field)) || texts.every((text) => POWER_OF_TEN.test(text ?? ''))
 
+/** Whether a field with this text says that the response is no error, and that its data is sound. */
+export function statesHealth(field: readonly Step[], text: string): boolean {
+  if (field.length === 1 && nameOf(field) === 'status') return SUCCESS_STATUS.test(text)
+  return /^(?:true|false)$/.test(text) && HEALTH_NAME.test(nameOf(field))
+}
+
 /** Whether a field says what the value beside it is, such as a currency or a number of decimals, or that the response is no error. */
 export function isDescription(field: Field): boolean {
   const { name, text, steps } = field

@@ -22,13 +22,20 @@ function withResponse() {
   return { click, checksOf }
 }
 
-it('keeps only the measure of a tested number, and nothing of an id that is clicked later', () => {
+it('keeps the check for an error reply and the measure of a tested number, and no measure of an id that is clicked later', () => {
   const { click, checksOf } = withResponse()
   const builder = click('order', 'total')
   expect(checksOf('total')).toEqual(['$.order.currency', '$.order.product', '$.status'])
   builder.add('condition', { right: '500' })
   click('order', 'id')
-  expect([checksOf('total'), checksOf('order.id')]).toEqual([['$.order.currency'], []])
+  expect([checksOf('total'), checksOf('order.id')]).toEqual([['$.order.currency', '$.status'], ['$.status']])
+})
+
+it('removes the check of a status that is tested itself', () => {
+  const { click, checksOf } = withResponse()
+  click('order', 'total')
+  click('status').add('condition', { operator: 'eq', right: 'paid' })
+  expect(checksOf('total')).toEqual(['$.order.currency'])
 })
 
 it('keeps the checks of a feed’s value, except that of a tested field', () => {

@@ -1,6 +1,8 @@
 import { describeTexts } from '@/bricks/kit/confirmed/describe'
+import { stepsOf } from '@/bricks/kit/confirmed/path'
 import { type Confirmed, confirmedSchema } from '@/bricks/kit/confirmed/schema'
 import type { Catalogue, Graph, GraphNode } from '@/engine/core'
+import { statesHealth } from '@/engine/workflow/source'
 import { plumbingTexts as texts } from '../../texts/plumbing'
 import { setConfig } from '../config'
 import { brickOf, labelOf, type Plumbed, type PlumbingContext } from './step'
@@ -20,7 +22,7 @@ interface FieldReader {
 }
 
 /**
- * Removes the checks of clicked fields that could refuse the event that a Condition waits for, such as “status is ok”. It acts when a check
+ * Removes the checks of clicked fields that could refuse the event that a Condition waits for, such as “product is Lamp”. It acts when a check
  * comes into that position, so one that the user adds afterwards stays.
  */
 export function releaseChecks(edited: Graph, { before, catalogue }: PlumbingContext): Plumbed {
@@ -41,10 +43,12 @@ export function releaseChecks(edited: Graph, { before, catalogue }: PlumbingCont
   return { graph, notices }
 }
 
-/** Unless the checked field is tested itself, a number keeps what it is measured in, and a feed’s untested value keeps all its checks. */
+/** Unless the checked field is tested itself, the checks for an error reply stay. So do a number’s measure and all checks of a feed’s untested value. */
 function isInTheWay(path: string, { source, confirmed, isTested, isPublished }: FieldReader, readers: readonly FieldReader[]): boolean {
   const tested = readers.filter((other) => other.isTested && other.source === source)
   if (tested.some((other) => other.confirmed.value.path === path)) return true
+  // The 0 in an error reply would count as an event, or as a false condition that re-arms a call.
+  if (statesHealth(stepsOf(path), confirmed.checks?.[path] ?? '')) return false
   const { as, unit, path: own } = confirmed.value
   const isQuantity = as === 'decimal' && !ID_PATH.test(own)
   const statesMeasure = isQuantity && (MEASURE.test(path) || confirmed.checks?.[path] === unit)
