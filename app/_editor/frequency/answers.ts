@@ -2,6 +2,7 @@ import type { CardView } from '@/app/_graph/brick-layout'
 import type { BrickRow } from '@/bricks/kit'
 import { brickLabel, type Catalogue, expandGraph, type Frequency, findBrick, frequenciesOf, type Graph } from '@/engine/core'
 import type { Problem } from '../state/problems'
+import { keyBeforeGates } from './key-gates'
 import { keyNameOf } from './key-values'
 import { OPEN_QUESTION } from './open-question'
 import { frequencyTexts as texts } from './texts'
@@ -28,10 +29,16 @@ export function answersOf(graph: Graph, catalogue: Catalogue): Answers {
   for (const [id, frequency] of frequenciesOf(graph, catalogue)) {
     const isLimited = frequency.kind === 'once' || frequency.kind === 'on_change'
     if (!frequency.needsChoice && !isLimited) continue
-    const { key } = frequency
+    const key = frequency.key && { ...frequency.key, from: keyBeforeGates(expanded, frequency.key.from, id) }
     const keyName = key ? key.path || keyNameOf(key.from, id, expanded, catalogue) : ''
     const isOpen = !isLimited && !key && (graph.meta.unanswered?.includes(id) ?? false)
-    answers.set(id, { ...frequency, isOpen, keyName, governedBy: [...new Set(labelsOf(frequency.governors))].join(' with ') })
+    answers.set(id, {
+      ...frequency,
+      ...(key && { key }),
+      isOpen,
+      keyName,
+      governedBy: [...new Set(labelsOf(frequency.governors))].join(' with '),
+    })
   }
   return answers
 }

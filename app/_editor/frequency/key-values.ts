@@ -5,6 +5,7 @@ import { reaches } from '../edit/compatible'
 import { samePort } from '../edit/nodes'
 import { brickOf, isAutoAgreement, labelOf, nodeAt } from '../edit/plumbing/step'
 import { valueNameOf } from './condition-subject'
+import { keyBeforeGates } from './key-gates'
 
 /** A value for each of which a call could happen once. */
 export interface KeyValue {
@@ -38,10 +39,13 @@ export function keyValuesOf({ graph, views, catalogue }: GraphContext, call: str
     return [...origins].every((id) => brickAt(id)?.kind !== 'agree' || isAutoAgreement(id) || brickAt(id)?.agreement?.isExact)
   }
   const limitsRepeats = ({ node }: PortRef) => brickAt(node)?.state?.writesOnce || brickAt(node)?.state?.storedKeys
+  // Dedupe would take null for a new value.
+  const mayBeEmpty = ({ node, port }: PortRef) => views[node]?.outputs[port]?.endsWith('?')
   return [...inputsOf(call), ...tested, ...loose]
     .flatMap((output) => (limitsRepeats(output) ? inputsOf(output.node) : [output]))
+    .map((output) => keyBeforeGates(graph, output, call))
     .filter((output, index, all) => all.findIndex((other) => samePort(other, output)) === index)
-    .filter((output) => output.node !== call && !reaches(graph, call, output.node) && isExact(output))
+    .filter((output) => output.node !== call && !reaches(graph, call, output.node) && isExact(output) && !mayBeEmpty(output))
     .map((from) => ({ from, name: keyNameOf(from, call, graph, catalogue) }))
 }
 

@@ -14,6 +14,7 @@ import {
 import { startOf } from '../edit/add-after'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
 import { addNode, connect, moveNodes, removeNodes, samePort } from '../edit/nodes'
+import { keyBeforeGates, withKeyGates, withoutKeyGates } from './key-gates'
 import { mayBeWithheld } from './key-values'
 import { withUnanswered } from './unanswered'
 
@@ -40,22 +41,29 @@ export function setFrequency(graph: Graph, catalogue: Catalogue, call: string, c
     const keepsOthers = [...before].every(([id, { kind }]) => id === call || kind === 'governed' || after.get(id)?.kind === kind)
     const answer = after.get(call)
     if (!keepsOthers || !answer) return false
-    if (choice === 'per_value') return answer.key !== undefined && key !== undefined && samePort(answer.key.from, key)
+    if (choice === 'per_value')
+      return answer.key !== undefined && key !== undefined && samePort(keyBeforeGates(candidate, answer.key.from, call), key)
     if (choice !== 'every_run') return answer.kind === choice
     return !answer.hasGuard && !(wasPerValue && answer.key)
   }
 
   // A Dedupe that is not the answer may filter something else, so only an answer about values replaces it.
-  const isReplaceable = (node: GraphNode) => isGuard(node, catalogue) && (node.brick !== DEDUPE || wasPerValue || hasKey(graph, node, key))
+  const isReplaceable = (node: GraphNode) =>
+    isGuard(node, catalogue) && (node.brick !== DEDUPE || wasPerValue || hasKey(graph, node, call, key))
   const guards = graph.nodes.filter((node) => before.get(call)?.governors.includes(node.id) && isReplaceable(node))
   const own = guards.find((guard) => guard.brick === guardFor(choice) && outputsBehind(graph, catalogue, guard.id).length === 1)
   function* candidates(): Generator<Graph | undefined> {
     yield graph
     if (own && (choice === 'once' || choice === 'on_change')) yield withSettings(graph, catalogue, own, choice)
-    const unguarded = guards.reduce<Graph | undefined>((now, guard) => now && withoutGuard(now, catalogue, guard.id, call), graph)
-    const config = own && hasKey(graph, own, key) ? own.config : settingsFor(choice)
+    const unguarded = guards.reduce<Graph | undefined>(
+      (now, guard) => now && withoutGuard(withoutKeyGates(now, guard.id, call), catalogue, guard.id, call),
+      graph,
+    )
+    const config = own && hasKey(graph, own, call, key) ? own.config : settingsFor(choice)
     const guard = { brick: guardFor(choice), config, key, former: own }
-    yield unguarded && choice !== 'every_run' ? withGuard(unguarded, catalogue, call, guard) : unguarded
+    const guarded = unguarded && choice !== 'every_run' ? withGuard(unguarded, catalogue, call, guard) : unguarded
+    const dedupe = guarded && choice === 'per_value' ? sourceOf(guarded, call, 'run') : undefined
+    yield guarded && dedupe ? withKeyGates(guarded, catalogue, dedupe.node, call) : guarded
   }
   for (const candidate of candidates())
     if (candidate && givesAnswer(candidate)) return withUnanswered(candidate, graph.meta.unanswered?.filter((id) => id !== call) ?? [])
@@ -75,7 +83,8 @@ export function keepGuardsLast(before: Graph, after: Graph, catalogue: Catalogue
     if (is.get(id)?.kind !== 'governed') return graph
     if (kind === 'on_change') return setFrequency(graph, catalogue, id, kind) ?? graph
     if (!key || usesOtherOutput(key.node)) return graph
-    return setFrequency(graph, catalogue, id, 'per_value', sourceOf(graph, key.node, 'value')) ?? graph
+    const value = sourceOf(graph, key.node, 'value')
+    return setFrequency(graph, catalogue, id, 'per_value', value && keyBeforeGates(graph, value, id)) ?? graph
   }, after)
 }
 
@@ -84,9 +93,9 @@ const isGuard = ({ brick, version }: GraphNode, catalogue: Catalogue): boolean =
 
 const guardFor = (choice: Choice): string => (choice === 'per_value' ? DEDUPE : ONLY_ONCE)
 
-function hasKey(graph: Graph, guard: GraphNode, key: PortRef | undefined): boolean {
+function hasKey(graph: Graph, guard: GraphNode, call: string, key: PortRef | undefined): boolean {
   const value = sourceOf(graph, guard.id, 'value')
-  return key !== undefined && value !== undefined && samePort(value, key)
+  return key !== undefined && value !== undefined && samePort(keyBeforeGates(graph, value, call), key)
 }
 
 function settingsFor(choice: Choice): GraphNode['config'] {

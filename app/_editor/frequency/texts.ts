@@ -10,6 +10,7 @@ export const frequencyTexts = {
   keyLabel: 'Value that must be new',
   needsValue: 'Connect a value to this brick first, such as an id. The workers must agree on it exactly.',
   cannotCountValues: 'This is not possible beside the other writes and filters of this workflow.',
+  awaitsArgument: 'A value that the call needs is still empty.',
   capacityHint: (capacity: number) => `Never again for any of the last ${capacity} values.`,
   ignoredValue:
     'Only once does not compare this value: a new one does not let it continue again. To act once for each id, select the call or message and choose “Once for each new value of …”. Otherwise, remove the wire to “Value”.',

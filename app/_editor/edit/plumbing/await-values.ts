@@ -1,7 +1,7 @@
 import { type Graph, newestBrick, type Wire } from '@/engine/core'
 import { valueLabelOf } from '../../frequency/condition-subject'
 import { plumbingTexts as texts } from '../../texts/plumbing'
-import { fitsOncePresent } from '../compatible'
+import { fitsOncePresent, reaches } from '../compatible'
 import { avoidOverlap } from '../layout/avoid-overlap'
 import { samePort, spliceNode } from '../nodes'
 import { sameWire } from '../wires'
@@ -35,11 +35,19 @@ export function awaitValues(edited: Graph, context: PlumbingContext): Plumbed {
     )
 }
 
-/** An agree brick cannot wait, because every worker has to report to it. */
+/**
+ * An agree brick cannot wait, because every worker has to report to it. A Condition accepts null, but has to wait for a field that is not
+ * filled in yet, because “is not” would hold for it.
+ */
 function wiresThatMayBeEmpty(graph: Graph, { catalogue, compile }: PlumbingContext): Wire[] {
   const views = compile(graph).nodes
+  const emptyFields = graph.nodes.filter(({ config }) => config.mayBeEmpty)
   return graph.wires.filter(({ from, to }) => {
     const [type, input] = [views[from.node]?.outputs[from.port], views[to.node]?.inputs[to.port]]
-    return type !== undefined && input && fitsOncePresent(type, input) && brickOf(nodeAt(graph, to.node), catalogue)?.kind !== 'agree'
+    const target = brickOf(nodeAt(graph, to.node), catalogue)
+    if (type === undefined || !input || target?.kind === 'agree') return false
+    const isTested = target?.flow?.condition !== undefined && to.port !== 'run'
+    const isEmptyField = type.endsWith('?') && emptyFields.some(({ id }) => reaches(graph, id, from.node))
+    return fitsOncePresent(type, input) || (isTested && isEmptyField)
   })
 }

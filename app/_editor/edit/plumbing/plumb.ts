@@ -1,4 +1,5 @@
 import { type Catalogue, type CompileResult, compile, type Graph } from '@/engine/core'
+import { keepGuardsLast } from '../../frequency/set-frequency'
 import { addAgreements } from './add-agreements'
 import { awaitValues } from './await-values'
 import { fitOptions } from './fit-options'
@@ -8,6 +9,12 @@ import { releaseChecks } from './release-checks'
 import { reviseAgreements } from './revise-agreements'
 import type { Plumbed, PlumbingContext, PlumbingStep } from './step'
 
+/** A When present can skip a call, so the call’s Dedupe has to move behind it. */
+const awaitValuesBeforeGuards: PlumbingStep = (edited, context) => {
+  const { graph, notices } = awaitValues(edited, context)
+  return { graph: keepGuardsLast(context.before, graph, context.catalogue), notices }
+}
+
 /** Agreements are revised twice, because a reader that is routed through an existing one can call for another rule. */
 const STEPS: readonly PlumbingStep[] = [
   provideTrigger,
@@ -15,7 +22,7 @@ const STEPS: readonly PlumbingStep[] = [
   followPorts,
   fitOptions,
   reviseAgreements,
-  awaitValues,
+  awaitValuesBeforeGuards,
   addAgreements,
   reviseAgreements,
   releaseChecks,
