@@ -16,7 +16,7 @@ const once = defineBrick({
   version: 2,
   kind: 'state',
   title: 'Only once',
-  summary: 'Lets a call, write or message happen only once, or once each time its condition becomes true.',
+  summary: 'Stops a call or message from repeating. Add the call first: its “How often?” adds this brick for you.',
   keywords: ['one time', 'single', 'final', 'result', 'settle', 'first', 'each time', 'edge'],
   icon: 'trophy',
   needs: [],

@@ -61,6 +61,7 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
     const { runs } = await (await page.request.get(runsUrl)).json()
     return runs.filter(({ reason }) => reason?.includes('already been done once')).length
   }
+  await button('Run now').click()
   await expect(page.getByText(label('Settled'), { exact: true }).first()).toBeVisible()
   for (const count of [1, 2]) {
     await button('Run now').click()

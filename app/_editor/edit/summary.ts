@@ -74,7 +74,9 @@ export function summariseGraph(
       }
     }
     // Only a brick that merges signals has more than one.
-    return [...earlier, [...new Set(own)].join(' or ')].filter(Boolean).join(' and ')
+    const conditions = [...earlier, [...new Set(own)].join(' or ')].filter(Boolean)
+    // An “unless” that comes first would seem to cover the conditions after it.
+    return conditions.toSorted((a, b) => Number(a.startsWith('unless')) - Number(b.startsWith('unless'))).join(' and ')
   }
 
   function describe(step: Step): string[] {

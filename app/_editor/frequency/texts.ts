@@ -17,7 +17,7 @@ export const frequencyTexts = {
   governedOption: (by: string) => `As often as ${by} allows`,
   hints: {
     every_run: 'It repeats for as long as the workflow runs.',
-    on_change: 'Again only after the condition has been false.',
+    on_change: 'Also if it is true at the start. Again only after it was false.',
     per_value: 'For example, once for each invoice id.',
     once: 'Never again after the first time.',
   },

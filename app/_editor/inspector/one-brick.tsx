@@ -32,6 +32,7 @@ import { useTyping } from './use-typing'
 
 const BrickCalls = lazyComponent(() => import('./brick-calls').then((module) => module.BrickCalls), { rare: true })
 const FrequencyQuestion = lazyComponent(() => import('../frequency/frequency-question').then((module) => module.FrequencyQuestion))
+const WiredInputs = lazyComponent(() => import('./wired-inputs').then((module) => module.WiredInputs))
 const InstancePanel = lazyComponent(() => import('./instance/instance-panel').then((module) => module.InstancePanel), { rare: true })
 
 /** The settings, problems and data of one brick, once its definition has loaded. */
@@ -81,6 +82,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
     <>
       <div className="-mx-4 mt-1 -mb-2">{question}</div>
       {inputs}
+      <WiredInputs node={node.id} />
     </>
   )
   return (
@@ -119,6 +121,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
         </div>
       ) : (
         <fieldset role="none" disabled={readOnly} data-brick-form={node.id} className="min-w-0 px-4 pb-4" {...typingHandlers}>
+          {brick?.flow?.condition && <WiredInputs node={node.id} />}
           {brick ? (
             <ConfigForm node={node} brick={brick} diagnostics={diagnostics} afterFunction={afterFunction} />
           ) : (

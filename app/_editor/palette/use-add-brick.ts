@@ -1,7 +1,7 @@
 'use client'
 import { useCallback } from 'react'
 import type { Brick } from '@/bricks/kit'
-import type { Graph, GraphNode } from '@/engine/core'
+import type { Catalogue, Graph, GraphNode } from '@/engine/core'
 import { userInputCount } from '../canvas/focus-brick'
 import { withBricks, withPreset } from '../catalogue/load-bricks'
 import { addWired } from '../conditions/draw-wire'
@@ -21,12 +21,7 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
       const graph = state.history.present
       const [only, ...more] = state.selection
       const selectedNode = only !== undefined && more.length === 0 ? graph.nodes.find(({ id }) => id === only) : undefined
-      const position = selectedNode
-        ? placeBeside(graph, state.catalogue, selectedNode.id, brick)
-        : graph.nodes.length > 0
-          ? freePosition(graph, brick.kind === 'trigger' ? 'left' : 'right')
-          : { x: 0, y: 0 }
-      const { id, graph: added } = addNode(graph, brick, position, settings)
+      const { id, graph: added } = addNode(graph, brick, firstPosition(graph, state.catalogue, brick, selectedNode), settings)
       const join = (now: Graph) => {
         const { compiled, catalogue } = store.getState()
         return joinFlow({ graph: now, views: compiled.views, catalogue }, id, selectedNode?.id)
@@ -48,6 +43,13 @@ export function useAddBrick(): (brick: Brick, search: string) => void {
     [store],
   )
   return useCallback((brick, search) => withPreset(store, brick, search, add), [store, add])
+}
+
+/** A trigger starts the flow, so it goes to the left of the graph whatever is selected. */
+function firstPosition(graph: Graph, catalogue: Catalogue, brick: Brick, selected: GraphNode | undefined): GraphNode['position'] {
+  if (graph.nodes.length === 0) return { x: 0, y: 0 }
+  if (brick.kind === 'trigger') return freePosition(graph, 'left')
+  return selected ? placeBeside(graph, catalogue, selected.id, brick) : freePosition(graph, 'right')
 }
 
 /** Runs `work` on the canvas in the next frame, or once the canvas code has loaded. */

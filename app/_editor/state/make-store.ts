@@ -163,7 +163,8 @@ export function makeStore(
         travel(redo(history))
         noticeWeakenedWrites(store, history.present)
       },
-      follow: travel,
+      // The first save can rename the workflow while the trigger of its first brick is still owed.
+      follow: (history) => (compilesIdentically(get().history.present, history.present) ? show(history) : travel(history)),
       select: (ids, wires = []) =>
         set((state) => {
           const expansion = expandGraph(state.history.present)

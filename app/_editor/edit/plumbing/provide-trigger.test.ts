@@ -79,3 +79,12 @@ it('catches up once the definitions have loaded, without an undo step of its own
   expect([...builder.ofKind('trigger'), ...builder.ofKind('agree')]).toEqual(['auto-trigger:interval', 'auto-agree:median'])
   expect(builder.state().history.past).toHaveLength(3)
 })
+
+it('still adds the trigger if the first save renames the workflow before the definitions have loaded', () => {
+  const placeholders = bricks.map((brick) => placeholderBrick(brickMetadataOf(brick)))
+  const builder = builderOf(undefined, createEditorStore(placeholders, emptyGraph())).drop('http-fetch')
+  builder.state().follow({ ...builder.state().history, present: { ...builder.graph(), name: 'Untitled 2' } })
+  builder.state().registerBricks(bricks)
+  expect(builder.ofKind('trigger')).toEqual(['auto-trigger:interval'])
+  expect(builder.graph().name).toBe('Untitled 2')
+})
