@@ -14,6 +14,8 @@ export interface Blocker {
   /** The code and the remedy of its fault, if it has failed. */
   code?: string
   remedy?: string
+  /** Set if it is a condition that took its other branch, as it is meant to for such a value. */
+  isDecision?: boolean
 }
 
 /** Returns the steps that a write depends on, including itself, in run order. */
@@ -52,7 +54,8 @@ export function findBlocker(runner: Runner, write: string, { traces, failure }: 
     )
   if (!step) return { node: write, kind: 'other', reason: failure ?? 'Nothing is written.' }
   const blocker = asBlocker(runner, step, failed?.fault.message ?? traces[step.id]?.reason ?? 'It passes no value on.')
-  return failed ? { ...blocker, code: failed.fault.code, remedy: failed.fault.remedy } : blocker
+  if (failed) return { ...blocker, code: failed.fault.code, remedy: failed.fault.remedy }
+  return findBrick(runner.catalogue, step.brick, step.version)?.flow?.condition ? { ...blocker, isDecision: true } : blocker
 }
 
 /** Finds the step that gives the same output in two runs although its input differs, as a Bound does that clamps. */

@@ -40,7 +40,10 @@ export function groupEvents(events: readonly EventResult[]): EventGroup[] {
   )
 }
 
-function describeMove({ event, providers, lost }: EventResult): string {
+function describeMove({ event, providers, lost, value }: EventResult): string {
+  // The events multiply the value, so a negative one moves the other way.
+  if (value.startsWith('-'))
+    return event === 'rally' ? 'A tenfold fall' : `A rise ${event === 'crash' ? 'of 85\u00a0%' : 'of 10 to 20\u00a0%'} towards zero`
   if (event !== 'depeg') return event === 'crash' ? 'A fall of 85\u00a0%' : 'A tenfold rise'
   return providers > 1 || lost ? 'A fall of 10 to 20\u00a0%, depending on the source' : 'A fall of 15\u00a0%'
 }

@@ -115,3 +115,18 @@ test('a contract that was not read is named as untested', () => {
   expect(notes(false)).toEqual([expect.stringMatching(/: Curve\.$/)])
   expect(notes(true)[1]).toMatch(/already excludes them: Vault\.$/)
 })
+
+test('a value for which a Condition is false is no missed event, and a negative value falls tenfold', async () => {
+  const { nodes, wires, ...graph } = feedOf('a')
+  const port = (node: string, name: string) => ({ node, port: name })
+  const conditional = {
+    ...graph,
+    nodes: [...nodes, { id: 'test', brick: 'condition', version: 3, config: { operator: 'gt', right: '50' }, position: { x: 0, y: 0 } }],
+    wires: [...wires, { from: port('agree', 'value'), to: port('test', 'left') }, { from: port('test', 'true'), to: port('feed', 'run') }],
+  }
+  const events = await tryTrueEvents(...(await recorded(conditional)))
+  expect(events.map(({ event, outcome }) => `${event} ${outcome}`)).toEqual(['rally followed', 'depeg followed'])
+  const cause = { node: 'guard', reason: '', remedy: '' }
+  const [{ rows }] = groupEvents([{ ...events[0], value: '-17.35', outcome: 'missed', cause }])
+  expect(rows[0].effect).toBe('A tenfold fall: feed stays at -17.35.')
+})

@@ -89,8 +89,11 @@ export async function tryTrueEvents(
       const market = isCrossChecked ? joint : found
       const isRise = (event: TrueEvent) => FACTORS[event][0] ** market.exponent > 1
       for (const event of EVENTS.filter((name) => name in factors && !(isRise(name) && found.targets.some(isPegged))))
-        for (const lost of [undefined, ...(found.targets.length > 1 ? found.targets.slice(0, maxLost) : [])])
-          results.push(resultOf(event, market, lost, await arrivalOf(market, event, lost)))
+        for (const lost of [undefined, ...(found.targets.length > 1 ? found.targets.slice(0, maxLost) : [])]) {
+          const arrival = await arrivalOf(market, event, lost)
+          // A value for which the workflow’s own condition does not hold is not meant to be written.
+          if (!arrival.blocker?.isDecision) results.push(resultOf(event, market, lost, arrival))
+        }
     }
   return results
 }
