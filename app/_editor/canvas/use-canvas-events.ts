@@ -14,7 +14,7 @@ import { findDefinition, type Wire } from '@/engine/core'
 import { drawWire } from '../conditions/draw-wire'
 import { candidatesFor, invalidWireReason } from '../edit/compatible'
 import { expandGroupMoves } from '../edit/layout/group-frame'
-import { wireToBrick } from '../edit/layout/port-on-brick'
+import { wireToBrick, wireToPort } from '../edit/layout/port-on-brick'
 import { withoutWire } from '../edit/wires'
 import { BRICK_FILE_MIME, BRICK_MIME } from '../palette/brick-mime'
 import { dropCustomBrick } from '../palette/drop-custom-brick'
@@ -28,6 +28,7 @@ import type { WireEdge } from './flow-elements'
 import type { CanvasNode } from './note-group-nodes'
 import { useCanvasHandle } from './use-canvas-handle'
 import { dropOnPort, graphContextOf } from './wires/drop-on-port'
+import { portAt } from './wires/port-at'
 import { useSplice } from './wires/use-splice'
 
 /** Returns React Flow event handlers that turn canvas events into edits, selections and announcements. */
@@ -123,11 +124,15 @@ export function useCanvasEvents(readOnly: boolean) {
       const { clientX, clientY } = 'changedTouches' in event ? (event.changedTouches[0] ?? { clientX: 0, clientY: 0 }) : event
       const screen = { x: clientX, y: clientY }
       const at = flow.screenToFlowPosition(screen)
-      // React Flow also reports a port that is merely near. Only a drop on the port itself means that port.
+      // React Flow also reports a port that is merely near. Only a drop on the port itself or its row means that port.
       const isOnPort = Boolean(document.elementFromPoint(clientX, clientY)?.closest('.react-flow__handle'))
       const brick = isOnPort ? undefined : brickAt(at)
       if (brick?.id === end.node) return
-      const drop = brick ? wireToBrick(graphContextOf(state), end, brick.id) : dropOnPort(state, connection)
+      const dropOnCard = (id: string) => {
+        const row = portAt(elementsRef.current.nodes, at, end.direction === 'from' ? 'left' : 'right')
+        return row?.node === id ? wireToPort(graphContextOf(state), end, row) : wireToBrick(graphContextOf(state), end, id)
+      }
+      const drop = brick ? dropOnCard(brick.id) : dropOnPort(state, connection)
       if (drop && 'reason' in drop) return refuse(drop.reason)
       if (drop) return drawWire(store, drop, moving.current)
       if (toHandle) return
@@ -199,7 +204,8 @@ export function useCanvasEvents(readOnly: boolean) {
       },
       onDrop: (event: DragEvent) => {
         const at = flow.screenToFlowPosition({ x: event.clientX, y: event.clientY })
-        if (readOnly || dropField(store, event, { at, brick: brickAt(at)?.id })) return
+        const input = portAt(elementsRef.current.nodes, at, 'left')
+        if (readOnly || dropField(store, event, { at, brick: input?.node ?? brickAt(at)?.id, port: input?.port })) return
         const id = event.dataTransfer.getData(BRICK_MIME)
         if (id === '') return
         event.preventDefault()

@@ -13,6 +13,9 @@ interface ValueChoice {
   brick: string
 }
 
+/** Matches names such as `id`, `orderId` and `order_id`. */
+const ID_NAME = /(^|_)id$|I[dD]$/
+
 /**
  * Lists the values that can be wired to an input, with main outputs first. A value that passes through guards and an agreement is listed
  * once, at the end of them, so that choosing it skips none.
@@ -23,6 +26,7 @@ export function valueChoices(graph: Graph, views: Readonly<Record<string, NodeVi
     const brick = brickOf(node, catalogue)
     // A source’s document is no value yet. Its fields are.
     if (!node || !brick || node.disabled || type === 'signal' || brick.editor?.document) return []
+    if (type === 'time' && ID_NAME.test(input.port)) return []
     const from = { node: id, port }
     const { values, gate } = autoWirePortsOf(brick, views[id]?.outputs ?? {})
     const isMain = port === values[0]

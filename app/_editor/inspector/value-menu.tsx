@@ -7,10 +7,12 @@ import { Menu } from '@/app/_ui/overlays/menu'
 import type { PortRef } from '@/engine/core'
 import { drawWire } from '../conditions/draw-wire'
 import { valueChoices } from '../edit/value-choices'
+import { takeField } from '../response/take-field'
+import { useFieldChoices } from '../response/use-field-choices'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 
-/** Offers the workflow’s values for an input, and wires the chosen one. It renders nothing if no value fits. */
+/** Offers the workflow’s values and the fields of its responses for an input, and wires the chosen one. It renders nothing if none fits. */
 export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
   const store = useEditorStore()
   const views = useEditor((state) => state.compiled.views)
@@ -18,7 +20,8 @@ export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
     const { history, catalogue } = store.getState()
     return valueChoices(history.present, views, withCustomBricks(catalogue, history.present), { node, port })
   }, [store, views, node, port])
-  if (choices.length === 0) return null
+  const fields = useFieldChoices({ node, port })
+  if (choices.length === 0 && fields.length === 0) return null
   const label = editorTexts.inspector.chooseValue
   return (
     <Menu
@@ -30,12 +33,20 @@ export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
           <ChevronDown size={13} aria-hidden="true" />
         </Button>
       }
-      entries={choices.map(({ from, name, brick }) => ({
-        id: `${from.node}.${from.port}`,
-        label: name,
-        note: name.startsWith(brick) ? undefined : brick,
-        onSelect: () => drawWire(store, { from, to: { node, port } }),
-      }))}
+      entries={[
+        ...choices.map(({ from, name, brick }) => ({
+          id: `${from.node}.${from.port}`,
+          label: name,
+          note: name.startsWith(brick) ? undefined : brick,
+          onSelect: () => drawWire(store, { from, to: { node, port } }),
+        })),
+        ...fields.map(({ field, path, value }) => ({
+          id: `${field.node}:${path}`,
+          label: path,
+          note: <span className="block truncate">{value}</span>,
+          onSelect: () => takeField(store, field, { brick: node, port }),
+        })),
+      ]}
     />
   )
 }

@@ -12,12 +12,12 @@ export function allowFieldDrop(event: DragEvent): boolean {
 }
 
 /** Makes the dragged field a value. Returns false if something else was dropped. */
-export function dropField(store: EditorStore, event: DragEvent, { at, brick }: FieldDrop): boolean {
+export function dropField(store: EditorStore, event: DragEvent, drop: FieldDrop): boolean {
   const field = draggedField.current
   if (!field) return false
   event.preventDefault()
   draggedField.current = undefined
   // A drop on the source itself names no place, so it counts as a click.
-  takeField(store, field, brick === field.node ? undefined : { at, brick })
+  takeField(store, field, drop.brick === field.node ? undefined : drop)
   return true
 }

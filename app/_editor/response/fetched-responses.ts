@@ -4,7 +4,7 @@ import { type Reply, sendRequest } from '../source/request/fetch-response'
 import type { EditorStore } from '../state/store'
 
 /** The last request that the user has sent from a brick’s form. It has no `reply` while it is under way. */
-interface FetchedResponse {
+export interface FetchedResponse {
   key: string
   atMs: number
   reply?: Reply

@@ -3,7 +3,7 @@ import type { Graph, PortRef } from '@/engine/core'
 import { type EmptyFieldType, findFieldReader, findReader, proposeEmptyField, proposeField, READERS } from '@/engine/workflow/source'
 import { withBricks } from '../catalogue/load-bricks'
 import { drawWire } from '../conditions/draw-wire'
-import { wireToBrick } from '../edit/layout/port-on-brick'
+import { wireToBrick, wireToPort } from '../edit/layout/port-on-brick'
 import type { EditorStore } from '../state/store'
 import { addValue, type FieldReading } from './add-value'
 import type { FieldDrop, ResponseField } from './response-field'
@@ -65,10 +65,11 @@ function guardedValueOf(graph: Graph, reader: string): PortRef {
 }
 
 function finish(store: EditorStore, value: PortRef, drop: FieldDrop | undefined): void {
-  if (drop?.brick && drop.brick !== value.node) wireValue(store, value, drop.brick)
+  if (drop?.brick && drop.brick !== value.node) wireValue(store, value, drop.brick, drop.port)
   const { select, set, canvas, endUndoStep } = store.getState()
   endUndoStep()
-  select([value.node])
+  const formBrick = drop?.at ? undefined : drop?.brick
+  select([formBrick ?? value.node])
   set({ aside: 'brick' })
   // A dropped value is where the user is looking, so the view stays.
   if (drop || !canvas) return
@@ -76,9 +77,11 @@ function finish(store: EditorStore, value: PortRef, drop: FieldDrop | undefined)
   canvas.focus(value.node)
 }
 
-function wireValue(store: EditorStore, value: PortRef, brick: string): void {
+function wireValue(store: EditorStore, value: PortRef, brick: string, port: string | undefined): void {
   const { history, compiled, catalogue } = store.getState()
-  const wire = wireToBrick({ graph: history.present, views: compiled.views, catalogue }, { ...value, direction: 'from' }, brick)
+  const context = { graph: history.present, views: compiled.views, catalogue }
+  const end = { ...value, direction: 'from' } as const
+  const wire = port === undefined ? wireToBrick(context, end, brick) : wireToPort(context, end, { node: brick, port })
   if ('reason' in wire) toast.warn(texts.notWired, { id: 'refused-wire', text: wire.reason })
   else drawWire(store, wire, undefined, UNDO_STEP)
 }

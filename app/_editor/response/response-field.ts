@@ -12,8 +12,11 @@ export interface ResponseField {
 
 /** Where on the canvas a field was dropped, and the brick whose card is there. */
 export interface FieldDrop {
-  at: Point
+  /** It is missing if the field was chosen in the brick’s form. The brick then stays selected. */
+  at?: Point
   brick: string | undefined
+  /** The input of that brick that the user has chosen. */
+  port?: string | undefined
 }
 
 /** The field that is being dragged. A response is too large for the data of a drag event. */
