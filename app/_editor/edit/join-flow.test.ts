@@ -13,6 +13,16 @@ it('gives a message beside a Feed write the same condition and value', () => {
   expect(['notify.run', 'notify.value'].map(builder.sourceOf)).toEqual(['condition.true', 'auto-agree.value'])
 })
 
+it('gives a message beside a Feed write the written value, if its condition tests another', () => {
+  const builder = withCondition().add('feed-write').drop('price-oracle', PRICE).wire('price-oracle-2.price', 'feed-write.value')
+  builder.select('feed-write').add('notify', MESSAGE)
+  expect(['notify.run', 'notify.value', 'feed-write.value'].map(builder.sourceOf)).toEqual([
+    'condition.true',
+    'auto-agree-2.value',
+    'auto-agree-2.value',
+  ])
+})
+
 it('sends a message after a call once that is delivered', () => {
   expect(withCondition().add('contract-write', SET_PRICE).add('notify', MESSAGE).sourceOf('notify.run')).toBe('contract-write.delivered')
 })

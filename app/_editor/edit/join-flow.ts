@@ -28,10 +28,19 @@ export function joinFlow(context: GraphContext, id: string, selected: string | u
   if (isOutput(brick)) {
     const waitsForResult = brick.kind === 'effect' && Object.keys(context.views[anchor]?.outputs ?? {}).length > 0
     const origin = waitsForResult ? { node: anchor } : siblingOrigin(context, anchor)
-    return origin ? follow(origin) : { graph }
+    if (!origin) return { graph }
+    const isMessageBeside = brick.kind === 'effect' && !waitsForResult
+    return isMessageBeside ? withValueOf(context, anchor, id, follow(origin)) : follow(origin)
   }
   if (!graph.wires.some(({ to }) => to.node === anchor)) return joinBeforeUnwired(context, id, brick, anchor)
   return spliceBefore(context, id, anchor) ?? joinBeforeStarted(context, id, brick, anchor) ?? follow()
+}
+
+/** A message beside a write reports the value that is written, which may not be the one that their condition tests. */
+function withValueOf(context: GraphContext, write: string, message: string, joined: Joined): Joined {
+  const written = mainWireOf(context, write)?.from
+  const input = joined.graph.wires.find(({ to }) => to.node === message && to.port !== 'run')?.to
+  return written && input ? { ...joined, graph: connect(joined.graph, written, input).graph } : joined
 }
 
 /** A brick that decides will be wired before a write or message, so it waits to the left of the newest one. */

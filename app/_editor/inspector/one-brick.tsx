@@ -133,6 +133,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
             </>
           )}
           {!isCall && inputs}
+          {!isCall && (brick?.settle || brick?.effect) && <WiredInputs node={node.id} />}
           {brick?.settle?.layout && !lacksRequiredSetting(brick, node.config) && <BrickCalls node={node.id} />}
           {/* Problems are listed below the fields, so that the fields do not shift while the user types. */}
           <Problems diagnostics={diagnostics.filter((one) => !hasField(one) && one.code !== OPEN_QUESTION)} />

@@ -45,7 +45,7 @@ export const inspectorTexts = {
     inputs: 'Inputs',
     calls: 'Calls',
     typeLike: (notation: string) => `${notation} or a wire`,
-    typeValue: 'Connect a wire, or type a value',
+    typeValue: 'Type a value',
     chooseValue: 'Choose a value',
     decimals: {
       of: (name: string) => `Decimals of ${name}`,
@@ -57,7 +57,7 @@ export const inspectorTexts = {
       worker: (n: number) => `each of ${n} workers`,
       agreed: 'after agreement',
       chain: 'writes to the chain',
-      told: 'sent once',
+      told: 'sent after agreement',
     },
     fix: 'Fix',
   },
