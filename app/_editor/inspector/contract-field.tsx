@@ -61,7 +61,7 @@ export function ContractField({ node }: { node: GraphNode }) {
           <Combo
             mono
             // All 42 characters of an address must fit.
-            className="[&_input]:tracking-tighter pointer-fine:[&_input]:text-2xs"
+            className="[&_input]:tracking-[-0.08em] pointer-fine:[&_input]:text-2xs"
             aria-label={texts.called}
             placeholder="0x…"
             value={address ?? draft}

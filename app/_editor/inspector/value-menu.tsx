@@ -13,7 +13,7 @@ import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 
 /** Offers the workflow’s values and the fields of its responses for an input, and wires the chosen one. It renders nothing if none fits. */
-export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
+export function ValueMenu({ node, port, title, label = editorTexts.inspector.chooseValue }: PortRef & { title: string; label?: string }) {
   const store = useEditorStore()
   const views = useEditor((state) => state.compiled.views)
   const choices = useMemo(() => {
@@ -22,7 +22,6 @@ export function ValueMenu({ node, port, title }: PortRef & { title: string }) {
   }, [store, views, node, port])
   const fields = useFieldChoices({ node, port })
   if (choices.length === 0 && fields.length === 0) return null
-  const label = editorTexts.inspector.chooseValue
   return (
     <Menu
       label={label}

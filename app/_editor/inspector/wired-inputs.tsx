@@ -2,7 +2,10 @@
 import { brickLabel, findBrick, type PortRef, portLabel } from '@/engine/core'
 import { valueNameOf } from '../frequency/condition-subject'
 import { useEditor } from '../state/context'
+import { editorTexts } from '../texts'
 import { ValueMenu } from './value-menu'
+
+const texts = editorTexts.inspector
 
 /** Names the value that each wired input of a brick receives, and offers the workflow’s other values in its place. */
 export function WiredInputs({ node }: { node: string }) {
@@ -22,8 +25,9 @@ export function WiredInputs({ node }: { node: string }) {
     return (
       <div key={port} className="mb-2 flex min-h-control items-center gap-2 text-xs">
         <span className="max-w-24 shrink-0 truncate font-medium text-ink-2">{title}</span>
+        <span className="text-ink-3">{texts.wiredFrom}</span>
         <span className="figures min-w-0 flex-1 [overflow-wrap:anywhere]">{nameOf(wire.from)}</span>
-        {!readOnly && <ValueMenu node={node} port={port} title={title} />}
+        {!readOnly && <ValueMenu node={node} port={port} title={title} label={texts.changeValue} />}
       </div>
     )
   })

@@ -9,10 +9,12 @@ import { fetchedResponsesOf, requestKeyOf } from './fetched-responses'
 import { fieldChoices } from './field-choices'
 import { makeValue } from './make-value'
 
-const text = JSON.stringify({ shipment: { order_number: 4711, carrier: 'DHL' } })
+const text = JSON.stringify({
+  shipment: { order_number: 4711, carrier: 'DHL', wallet: `0x${'1a'.repeat(20)}`, proof: `0x${'2b'.repeat(32)}` },
+})
 const input = { node: 'call', port: 'orderId' }
 
-function open() {
+function open(signature = 'releaseEscrow(uint256 orderId)') {
   const graph = graphSchema.parse({
     format: 'phat.graph/1',
     name: 'Escrow',
@@ -29,7 +31,7 @@ function open() {
         id: 'call',
         brick: 'contract-write',
         version: 5,
-        config: { signature: 'releaseEscrow(uint256 orderId)' },
+        config: { signature },
         position: { x: 900, y: 0 },
       },
     ],
@@ -73,4 +75,12 @@ it.each([
   ]
   const card = { id: 'call', position: { x: 0, y: 0 }, data: { brickLayout: { ports, width: 178 } } }
   expect(portAt([card], { x, y }, 'left')?.port).toBe(port)
+})
+
+it.each([
+  ['address', 'shipment.wallet'],
+  ['bytes32', 'shipment.proof'],
+])('offers the field that fits a parameter of type %s', (type, path) => {
+  const choices = fieldChoices(open(`release(${type} target)`), { node: 'call', port: 'target' })
+  expect(choices.map((choice) => choice.path)).toContain(path)
 })

@@ -23,8 +23,8 @@ const MAX_TEXT_LENGTH = 50_000
 const PATTERNS: Readonly<Record<string, RegExp>> = {
   decimal: /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i,
   bool: /^(true|false)$/,
-  address: /^0x[\da-f]{40}$/i,
-  bytes32: /^0x[\da-f]{64}$/i,
+  'address(evm)': /^0x[\da-f]{40}$/i,
+  'bytes(32)': /^0x[\da-f]{64}$/i,
   text: /./,
   any: /./,
 }

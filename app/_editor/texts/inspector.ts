@@ -47,6 +47,8 @@ export const inspectorTexts = {
     typeLike: (notation: string) => `${notation} or a wire`,
     typeValue: 'Type a value',
     chooseValue: 'Choose a value',
+    changeValue: 'Change',
+    wiredFrom: 'from',
     decimals: {
       of: (name: string) => `Decimals of ${name}`,
       help: 'Your contract decides this. With 2, 1.5 is written as 150.',
