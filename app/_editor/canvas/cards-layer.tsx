@@ -24,7 +24,7 @@ export function CardsLayer() {
   const isGuideOpen = useEditor((state) => state.guide !== undefined)
   const nameChain = useChainName()
   const sentences = useMemo(() => summariseGraph(graph, catalogue, compiled, n, nameChain), [graph, catalogue, compiled, n, nameChain])
-  // A workflow that cannot run yet would be described with gaps, or with the examples that stand in for its missing settings.
+  // A workflow that cannot run yet would be described with gaps, or with the examples that replace its missing settings.
   if (!compiled.result.ok || sentences.length === 0 || isGuideOpen) return null
   const { x, y } = summaryCardBox([...boxesOf(graph, brickLayouts).values()], zoneOutlines)
   return (

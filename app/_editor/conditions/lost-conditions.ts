@@ -90,7 +90,7 @@ function isLoosened(id: string, before: RunConditions, after: RunConditions): bo
 /** Whether a brick such as Only once lets a write through again after its condition was false. */
 const isRearmed = ({ brick, node }: ConditionedBrick): boolean => brick.state?.rearmedState?.(node.config) !== undefined
 
-/** Whether a brick has lost the wire of an input that a setting stands in for. It then still runs, and compares with something else. */
+/** Whether a brick has lost the wire of an input that falls back to a setting. It then still runs, and compares with something else. */
 function hasLostOperand(old: ConditionedBrick, now: ConditionedBrick): boolean {
   const { inputs } = decisionsOf(now.brick, now.node.config)
   return old.wiredInputs.some((port) => inputs[port]?.setting !== undefined && !now.wiredInputs.includes(port))
