@@ -49,7 +49,7 @@ function openEditor(): EditorStore {
     middle: () => ({ x: 400, y: 400 }),
     open: unused,
     fit: unused,
-    fitAfter: unused,
+    follow: () => {},
     zoomBy: unused,
     zoomTo: unused,
     reveal: () => {},

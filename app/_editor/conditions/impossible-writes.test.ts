@@ -6,7 +6,11 @@ import { answerQuestion } from './answer-question'
 
 it('warns if a replaced signal contradicts the branch that a write’s value comes from', () => {
   const store = createEditorStore(bricks)
-  const builder = builderOf(undefined, store).add('price-oracle', PRICE).add('condition', { right: '3000' }).add('dedupe').add('feed-write')
+  const builder = builderOf(undefined, store)
+    .add('price-oracle', PRICE)
+    .add('condition', { right: '3000' })
+    .add('deviation')
+    .add('feed-write')
   const warnings = () => builder.state().compiled.problems.filter(({ code }) => code === 'never_runs')
   expect(warnings()).toEqual([])
   const { overlay } = builder.wire('condition.false', 'feed-write.run').state()

@@ -48,8 +48,14 @@ it('gives each value a row with its agreement and Condition, and moves a write t
   addTestedValue(builder, '$.b').wire('condition-2.true', 'condition.run')
   const [, values, agreements, last] = columnsOf(builder)
   expect(last).toEqual(['condition', 'condition-2', 'once', 'contract-write'])
-  const rowsOf = (ids: string[] = []) => ids.map((id) => builder.graph().nodes.find((node) => node.id === id)?.position.y)
-  expect(rowsOf(agreements)).toEqual(rowsOf(values))
-  expect(rowsOf(last?.slice(0, 2))).toEqual(rowsOf(values))
+  // A Median is taller than a reader with one row, so the second one starts a little lower than its value.
+  const valueBeside = (id: string) => {
+    const boxes = boxesOf(builder)
+    const top = boxes.find((box) => box.id === id).y
+    return boxes.find((box) => values.includes(box.id) && top >= box.y && top < box.y + box.height / 2)?.id
+  }
+  expect(values).toHaveLength(2)
+  expect(agreements.map(valueBeside)).toEqual(values)
+  expect(last.slice(0, 2).map(valueBeside)).toEqual(values)
   expect(overlapsIn(builder)).toEqual([])
 })

@@ -75,6 +75,17 @@ export const trustCodes: CodeGroup = {
         'The workflow has a Jump limit, or an Only once that is version 1 or leads to a feed, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the second write to a workflow of its own, or wire it after that brick. For a call or message, upgrade Only once.',
     },
+    decides_nothing: {
+      title: 'A Condition decides nothing yet',
+      cause: 'A Condition or Switch tests a value, but no write or message waits for its result. Only the editor reports this.',
+      remedy: 'Wire one of its signals to the write or message that depends on it, or remove it.',
+    },
+    value_not_compared: {
+      title: 'Only once does not compare its value',
+      cause:
+        'A value enters Only once and does not leave it. The brick continues a single time, and not once for each value. Only the editor reports this.',
+      remedy: 'Select the call, and choose “Once for each new value of …” under “How often?”. Otherwise remove the wire.',
+    },
     never_runs: {
       title: 'A write can never happen',
       cause:
