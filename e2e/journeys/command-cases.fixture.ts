@@ -146,7 +146,7 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'view.zoom-in': { from: 'drawn', works: changesView },
   'view.zoom-out': { from: 'drawn', works: changesView },
   'view.tidy': { from: 'two', works: arranges },
-  'view.problems': { from: 'broken', works: (after) => /Problems/.test(after.panel) },
+  'view.problems': { from: 'broken', works: (after) => after.panel === 'To do' },
   'view.palette': { from: 'drawn', works: (after, before) => after.palette !== before.palette },
   'view.minimap': { from: 'drawn', works: (after, before) => after.minimap !== before.minimap },
   'view.theme': { from: 'drawn', works: (after, before) => after.theme !== before.theme },

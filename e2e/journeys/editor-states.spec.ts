@@ -18,6 +18,9 @@ const states: readonly { name: string; go: (page: Page) => Promise<unknown>; sho
     name: 'a brick for a wire',
     go: async (page) => {
       await page.keyboard.press('Escape')
+      // The closing dialog returns the focus to the brick, which selects it again.
+      await expect(dialog(page)).toHaveCount(0)
+      await expect(brick(page, 'Price oracle')).toBeFocused()
       await page.locator('.react-flow__edge[aria-label^="Wire from Median"]').dispatchEvent('click')
       await page.keyboard.press('i')
     },

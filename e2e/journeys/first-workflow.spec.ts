@@ -70,8 +70,8 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
   await expect(page.getByText(label('Skipped'), { exact: true }).first()).toBeVisible()
   expect(await countPayouts()).toBe(payoutsBefore + 1n)
 
-  await page.goto('/chain')
-  await expect(page.getByRole('main').getByText(label('Chains'), { exact: true }).first()).toBeVisible()
+  for (const name of ['Network', 'Chains']) await page.getByRole('link', { name: label(name), exact: true }).click()
+  await page.getByRole('heading', { name: label('Sample contracts') }).click()
   await expect(page.getByText(/payout\(\) was called/)).toBeVisible()
   expect(unusedLabels()).toEqual([])
 })
