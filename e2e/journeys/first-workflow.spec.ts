@@ -71,7 +71,7 @@ test('the manual’s first workflow is built by hand with nothing red, and pays 
   expect(await countPayouts()).toBe(payoutsBefore + 1n)
 
   for (const name of ['Network', 'Chains']) await page.getByRole('link', { name: label(name), exact: true }).click()
-  await page.getByRole('heading', { name: label('Sample contracts') }).click()
+  await button('Show samples').click()
   await expect(page.getByText(/payout\(\) was called/)).toBeVisible()
   expect(unusedLabels()).toEqual([])
 })
