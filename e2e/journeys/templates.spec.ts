@@ -14,7 +14,8 @@ for (const file of KINDS.map((slug) => `${slug}.json`))
   test(`${file} has one bundle id in the browser and on the command line`, async ({ page }) => {
     const { stdout } = await run(process.execPath, [PHAT, 'compile', `public/templates/${file}`])
     await page.goto(`/w/new?template=${file.slice(0, -'.json'.length)}`)
-    await expect(page.getByTestId('bundle-id')).toHaveAttribute('data-bundle-id', stdout.trim())
+    // The status bar shows the next step instead of the id while a template still has an example in it.
+    await expect(page.getByRole('complementary', { name: 'Settings' }).getByTitle(stdout.trim(), { exact: true })).toBeVisible()
   })
 
 test('a template is found by its purpose, says what it costs and needs, and runs without internet', async ({ page }) => {

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
 import { ProblemState } from '@/app/_client/query-view'
+import { safeNext } from '@/app/_client/safe-next'
 import { useQuery } from '@/app/_client/use-query'
 import { withBasePath } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/controls/button'
@@ -10,7 +11,6 @@ import { TextInput } from '@/app/_ui/controls/text-input'
 import { teamTexts } from '../texts'
 import { useTeamMutation } from '../use-team-mutation'
 import { WalletProofForm } from '../wallet-proof-form'
-import { safeNext } from './safe-next'
 import { SignInFrame } from './sign-in-frame'
 
 const texts = teamTexts.signInPages

@@ -1,4 +1,4 @@
-import { safeNext } from '../../team/sign-in/safe-next'
+import { safeNext } from '@/app/_client/safe-next'
 
 /**
  * The pages whose fragment is a shared workflow or a secret. The sign-in page passes a share link’s fragment on. `/link` is not one of them,
