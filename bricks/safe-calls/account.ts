@@ -6,6 +6,7 @@ import { PERIODS_S, type SafeCallsConfig } from './config'
 import { hashName } from './item-id'
 import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
 import { hasId } from './payday'
+import { roundSourceOf } from './rounds'
 import { ruleOf } from './rules'
 import { toBaseUnits } from './values'
 
@@ -15,6 +16,7 @@ export function accountOf(context: AccountContext<SafeCallsConfig>): SettleAccou
   const calls = readCalls(config)
   const derived = calls.map((call) => ruleOf(call, context))
   const jobName = config.job.trim()
+  const round = roundSourceOf(config)
   return {
     chain: config.chain,
     safe: lowerHex(config.safe),
@@ -24,7 +26,7 @@ export function accountOf(context: AccountContext<SafeCallsConfig>): SettleAccou
     calls: derived.map(({ permitted }) => permitted),
     allowances: allowancesOf(calls, config),
     ...(config.forEach
-      ? { ids: { input: LIST_PORT, field: readItemField(config.idField) } }
+      ? { ids: { input: LIST_PORT, field: readItemField(config.idField), ...(round && { round }) } }
       : hasId(config, inputs) && { ids: { input: ID_PORT } }),
   }
 }

@@ -141,5 +141,27 @@ export const safeCallsV2Config = z.object({
 /** Settings of version 2, with defaults applied. */
 export type SafeCallsV2Config = z.output<typeof safeCallsV2Config>
 
+/** The settings that version 3 adds for rounds. */
+export const roundSettings = z.object({
+  rounds: z
+    .enum(['none', 'form', 'column'])
+    .default('none')
+    .meta({
+      title: 'Rounds',
+      widget: 'select',
+      names: { none: 'None: pay each id only once', form: 'I name each round in a Form', column: 'A column names the round' },
+      description:
+        'For a list that pays the same people again, such as salaries. Each id is paid once in each round, such as “January 2027”.',
+    }),
+  roundField: z.string().max(200).default('').meta({
+    title: 'Round column',
+    widget: 'text',
+    description: 'The field that names each row’s round, such as month.',
+  }),
+})
+
+/** The settings of rounds, which earlier versions lack. */
+export type RoundSettings = Partial<z.output<typeof roundSettings>>
+
 /** One entry of the setting `calls`. */
 export type CallSettings = z.output<ReturnType<typeof callSchema>>

@@ -6,6 +6,7 @@ import { readItemField } from '../kit/safe/argument-source'
 import type { SafeCallsV2Config } from './config'
 import { maxItemsOf } from './gas'
 import { LIST_PORT, readableCalls, valuesTakenBy } from './listed-calls'
+import { roundSourceOf } from './rounds'
 import type { Typed } from './values'
 
 /** Returns the arguments that come from a row. Those with decimals are amounts. */
@@ -32,9 +33,11 @@ export function payListOf(config: SafeCallsV2Config): PayList {
   const all = rowArguments(config)
   const id = readItemField(config.idField)
   const amounts = all.flatMap(({ field, token, decimals }) => (decimals === undefined ? [] : { field, token, decimals }))
+  const fields = all.flatMap(({ field, decimals }) => (decimals === undefined ? field : []))
+  const roundField = roundSourceOf(config)?.field
   return {
     port: LIST_PORT,
-    reads: { chain, id, fields: all.flatMap(({ field, decimals }) => (decimals === undefined ? field : [])), amounts },
+    reads: { chain, id, fields: roundField ? [...fields, roundField] : fields, amounts },
     columns: { id, recipient: all.find(({ isAddress }) => isAddress)?.field, amount: amounts[0]?.field },
     confirmed: confirmedList && caseSensitiveIds ? { ...confirmedList, idCase: 'mixed' } : confirmedList,
     optionalFields,

@@ -8,12 +8,16 @@ import { decodeSafePayload } from '../kit/safe/payload'
 import type { SafeCallsConfig } from './config'
 import { type Argument, ID_PORT, LIST_PORT, type ListedCall, readCalls, valuesTakenBy } from './listed-calls'
 import { hasId } from './payday'
+import { roundSourceOf } from './rounds'
 
 /** Lays out the calls of one item, each with its coins as the last parameter. @throws {Fault} `bad_signature`. */
 export function layoutOf(config: SafeCallsConfig): CallLayout {
   const calls = readCalls(config).map(layOutCall)
   const otherInputs: InputTypes = {}
-  if (config.forEach) otherInputs[LIST_PORT] = { kind: 'list', of: itemTypeOf(calls, readItemField(config.idField)) }
+  const round = roundSourceOf(config)
+  const idFields = [readItemField(config.idField), ...(round?.field ? [round.field] : [])]
+  if (round?.input) otherInputs[round.input] = { kind: 'text' }
+  if (config.forEach) otherInputs[LIST_PORT] = { kind: 'list', of: itemTypeOf(calls, idFields) }
   else if (hasId(config, {})) otherInputs[ID_PORT] = { kind: 'text' }
   return { calls, otherInputs, itemChecks: ['confirmedList'] }
 }
@@ -38,8 +42,8 @@ function sourceOf({ source, setting }: Argument, index: number): ParameterSource
 }
 
 /** Returns the type of an item that has an id and every field that the calls take. The field with the empty name is the item itself. */
-function itemTypeOf(calls: readonly LaidOutCall[], idField: string): WireType {
-  const fields = new Map<string, WireType>([[idField, { kind: 'text' }]])
+function itemTypeOf(calls: readonly LaidOutCall[], idFields: readonly string[]): WireType {
+  const fields = new Map<string, WireType>(idFields.map((field) => [field, { kind: 'text' }]))
   for (const { source, wire } of calls.flatMap(({ parameters }) => parameters)) if (source.from === 'item') fields.set(source.field, wire)
   return fields.get('') ?? { kind: 'record', fields: Object.fromEntries(fields) }
 }

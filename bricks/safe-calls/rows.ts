@@ -3,12 +3,14 @@ import { Fault, type SettleContext, truncate } from '../kit'
 import type { AccountRow, RowRefusal } from '../kit/definition/account'
 import { checkFilterFields } from '../kit/pay-list/filters'
 import { readItemField } from '../kit/safe/argument-source'
+import { idInRound } from '../kit/safe/round-id'
 import { foldId, respelledRefusal } from '../kit/safe/spelling'
 import type { SafeCallsV2Config } from './config'
 import { itemChecker } from './confirmed-list'
 import { canonicalId, hashName } from './item-id'
 import { encodeCall, listOf, naming, textOf } from './items'
 import { type ListedCall, readCalls } from './listed-calls'
+import { refuseRepeatedInRound, roundOfInput, roundOfItem, roundSourceOf } from './rounds'
 import { fieldOf, type Typed } from './values'
 
 /** What the rows of a list are read from. */
@@ -16,29 +18,33 @@ export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inpu
 
 /**
  * Reads each row of the list independently, so a row that cannot be paid has a refusal and holds up no other. A row that is listed twice is
- * kept once, and one that pays zero is left out.
+ * kept once, except in a round, and one that pays zero is left out.
  * @throws {Fault} if the input is not a list, or if no row has an id, which points to a wrong setting.
  */
 export function readRows(context: RowContext): AccountRow[] {
   const calls = readCalls(context.config)
   const items = listOf(context)
   const check = itemChecker(context.config, items)
-  const rows = items.map((item, index) => readRow(context, calls, item, index, check))
+  const round = roundOfInput(context)
+  const rows = items.map((item, index) => readRow({ ...context, round }, calls, item, index, check))
   const refusal = rows.every(({ id }) => id === undefined) ? rows[0]?.refusal : undefined
   if (refusal) throw new Fault(refusal.code, refusal.message, { remedy: refusal.remedy })
-  const due = refuseRepeated(rows).filter((row) => row.refusal || row.calls.length > 0)
-  return refuseRespelled(due, context.config.caseSensitiveIds)
+  // An id in a round has only one spelling.
+  if (roundSourceOf(context.config)) return refuseRepeatedInRound(rows.filter(isDue))
+  return refuseRespelled(refuseRepeated(rows).filter(isDue), context.config.caseSensitiveIds)
 }
+
+const isDue = ({ refusal, calls }: AccountRow): boolean => refusal !== undefined || calls.length > 0
 
 /** Any fault in here refuses this row alone. */
 function readRow(
-  { config, inputs, inputTypes, filterFields = [] }: RowContext,
+  { config, inputs, inputTypes, filterFields = [], round }: RowContext & { round: string | undefined },
   calls: readonly ListedCall[],
   item: Typed,
   index: number,
   check: (item: Typed) => Typed,
 ): AccountRow {
-  const row: AccountRow = { index, key: zeroHash, calls: [] }
+  const row: AccountRow = { index, key: zeroHash, calls: [], ...(round !== undefined && { round }) }
   const attempt = (work: () => void) => {
     try {
       work()
@@ -47,11 +53,16 @@ function readRow(
       row.refusal ??= { code: error.code, message: error.message, remedy: error.remedy }
     }
   }
-  attempt(() => {
-    row.id = naming(`Item ${index + 1} of the list`, () => canonicalId(fieldOf(item, readItemField(config.idField)).value))
-    row.key = hashName(row.id)
-  })
-  const subject = `Item “${truncate(row.id ?? '', 70)}”`
+  attempt(() =>
+    naming(`Item ${index + 1} of the list`, () => {
+      const listedRound = roundOfItem(config, item)
+      if (listedRound !== undefined) row.round = listedRound
+      const id = canonicalId(fieldOf(item, readItemField(config.idField)).value)
+      row.id = row.round === undefined ? id : canonicalId(idInRound(id, row.round))
+      row.key = hashName(row.id)
+    }),
+  )
+  const subject = `Item “${truncate(row.id ?? '', row.round === undefined ? 70 : 110)}”`
   attempt(() => {
     const plain = naming(subject, () => check(item))
     naming(subject, () => checkFilterFields(item.value, filterFields, config.optionalFields ?? []))

@@ -1,5 +1,5 @@
 import { defineBrick, type SettleCall, type SettleContext } from '../kit'
-import type { AccountList } from '../kit/definition/account'
+import type { AccountList, AccountRow } from '../kit/definition/account'
 import { encodeSafePayload } from '../kit/safe/payload'
 import { summarizeItems } from '../kit/safe/summary'
 import { accountOf } from './account'
@@ -11,6 +11,7 @@ import { maxItemsOf, reportGas } from './gas'
 import { encodeItems } from './items'
 import { LIST_PORT, readCalls } from './listed-calls'
 import { paydayInput } from './payday'
+import { ROUND_PORT, roundOfInput, roundSourceOf } from './rounds'
 import { type RowContext, readRows } from './rows'
 
 /** Version 2 pays the rows of a list independently. Jobs and ids have the same hashes as in version 1. */
@@ -30,7 +31,8 @@ export default defineBrick({
   data: {
     payList: (config) => (config.forEach ? payListOf(config) : undefined),
     columnSettings,
-    previewRows: (config, rows, filterFields = []) => readRows({ config, inputs: { [LIST_PORT]: rows }, inputTypes: {}, filterFields }),
+    previewRows: (config, rows, filterFields = []) =>
+      readRows({ config, inputs: { [LIST_PORT]: rows, [ROUND_PORT]: 'this round' }, inputTypes: {}, filterFields }),
   },
   settle: {
     ...singleReport,
@@ -49,11 +51,20 @@ export default defineBrick({
 const payableItems = (context: RowContext) =>
   context.config.forEach ? readRows(context).filter(({ refusal }) => !refusal) : encodeItems(context)
 
+/** The rows that repeat an id in a round share one refusal and all their calls, so the first stands for them. */
+function firstOfEachId(rows: readonly AccountRow[]): AccountRow[] {
+  const firsts = new Map(rows.toReversed().map((row) => [row.id, row]))
+  return rows.filter((row) => row.id === undefined || firsts.get(row.id) === row)
+}
+
 function payList(context: SettleContext<SafeCallsV2Config>): SettleCall {
   const { config, inputTypes, constants = {}, run } = context
   const { safe, job, rules } = accountOf({ config, inputs: inputTypes, constants })
+  const rows = readRows(context)
+  const round = roundOfInput(context)
   const list: AccountList = {
-    rows: readRows(context),
+    rows: roundSourceOf(config) ? firstOfEachId(rows) : rows,
+    ...(round !== undefined && { round }),
     rowsPerReport: maxItemsOf(config),
     isCaseSensitive: config.caseSensitiveIds,
     describe: ({ calls }) => describeRow(readCalls(config), calls),

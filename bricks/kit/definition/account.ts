@@ -62,8 +62,11 @@ export interface SettleAccount {
   calls: PermittedCall[]
   allowances: AccountAllowance[]
   /** Where the ids come from, which the chain carries out once each: a field of each item in a list, or an input. */
-  ids?: { input: string; field?: string }
+  ids?: { input: string; field?: string; round?: RoundSource }
 }
+
+/** Where a list that is paid in rounds gets a round’s name, which is part of each id: from a field of each row, or from an input. */
+export type RoundSource = { field: string; input?: never } | { input: string; field?: never }
 
 /** An output that a payment’s id is derived from. `part` names what a later brick selects from it. */
 export interface IdSource {
@@ -104,11 +107,15 @@ export interface AccountRow extends AccountItem {
   /** Empty if they cannot be encoded. */
   calls: SafeCall[]
   refusal?: RowRefusal
+  /** The round that is part of its id, in its canonical spelling. */
+  round?: string
 }
 
 /** A list whose rows are paid independently, in as many reports as they need. */
 export interface AccountList {
   rows: AccountRow[]
+  /** Set if an input names the round, so that these are all rows of that round and of no other. */
+  round?: string
   rowsPerReport: number
   isCaseSensitive: boolean
   /** Describes a row’s calls, with amounts in whole units. */

@@ -82,7 +82,8 @@ export function listDiscardedState(
     const same = newSteps.find((now) => jobOf(next, now) === jobOf(running, step))
     if (same) {
       const is = accountOf(next.content, catalogue, same.id)?.ids
-      const isSame = is?.input === was.ids.input && is.field === was.ids.field && isSameInput(step, same, is.input)
+      const hasSameRounds = is?.round?.field === was.ids.round?.field && is?.round?.input === was.ids.round?.input
+      const isSame = is?.input === was.ids.input && is.field === was.ids.field && hasSameRounds && isSameInput(step, same, is.input)
       return isSame ? [] : [{ step, cause: 'ids', calls: [same.id] }]
     }
     const oldJobs = oldSteps.flatMap((old) => jobOf(running, old) ?? [])

@@ -6,6 +6,7 @@ import { tracePaymentId } from '../payment-id'
 import type { ResolvedNode } from '../resolve'
 import { shortestRunIntervalMs } from './check-heartbeats'
 import { checkPaydays } from './check-paydays'
+import { checkRounds } from './check-rounds'
 import { nodesBefore } from './nodes-before'
 
 /** Reports are valid for up to an hour by default, so runs that are closer together can have deliverable reports at the same time. */
@@ -23,8 +24,8 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
   const jobOf = ({ chain, safe, job }: SettleAccount) => `${chain}/${safe}/${job}`
   return writes.flatMap(({ write, account }) => {
     const refuse = (code: string, message: string): Diagnostic[] => [{ severity: 'error', code, node: write.node.id, message }]
-    const unscheduled = checkPaydays(write, nodes)
-    if (unscheduled.length > 0) return unscheduled
+    const miswired = [...checkPaydays(write, nodes), ...checkRounds(write, account, nodes)]
+    if (miswired.length > 0) return miswired
     const twin = writes.find((other) => other.write.node.id < write.node.id && jobOf(other.account) === jobOf(account))
     if (twin)
       return refuse(
