@@ -12,6 +12,7 @@ const STAGES = [
     'protocol/delivery',
     'protocol/settle',
     'protocol/record',
+    'protocol/payments',
     'protocol/offences',
     'protocol/health',
     'protocol/sealing',

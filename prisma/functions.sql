@@ -803,6 +803,14 @@ AS $function$
   SELECT COALESCE(r."kind", classify_run(r."trigger_key", r."act", r."input", r."turn" IS NOT NULL, r."status" = 'skipped' AND r."last_seq" = 2))
 $function$;
 
+-- Defined in 20270105050000_payments
+CREATE OR REPLACE FUNCTION public.lock_payments(deployment text)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  SELECT pg_advisory_xact_lock(hashtextextended('payments/' || deployment, 0))
+$function$;
+
 -- Defined in 20261227020000_admission
 CREATE OR REPLACE FUNCTION public.log_messages(entries jsonb, max_kept integer)
  RETURNS void
@@ -1017,6 +1025,29 @@ BEGIN
   RETURN NULL;
 END $function$;
 
+-- Defined in 20270105050000_payments
+CREATE OR REPLACE FUNCTION public.release_payments()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM "payment" WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot") THEN
+    RETURN NULL;
+  END IF;
+  PERFORM lock_payments(OLD."deployment_id");
+  IF NEW."closed_as" IS DISTINCT FROM 'dismissed' THEN
+    DELETE FROM "payment" WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot" AND "key" = '0x' || repeat('0', 64);
+  END IF;
+  IF NEW."retry_run_id" IS NOT NULL THEN
+    UPDATE "payment" SET "state" = 'due', "run_id" = NEW."retry_run_id", "run_number" = (SELECT "number" FROM "run" WHERE "id" = NEW."retry_run_id")
+      WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot";
+  END IF;
+  UPDATE "payment" SET "item_run_id" = NULL, "item_run_number" = NULL, "item_slot" = NULL, "opened_ms" = NULL,
+      "dismissed_ms" = CASE WHEN NEW."closed_as" = 'dismissed' THEN NEW."closed_ms" END
+    WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot";
+  RETURN NULL;
+END $function$;
+
 -- Defined in 20261227030000_host_limits
 CREATE OR REPLACE FUNCTION public.reserve_host_turns(p_slot integer, p_holder text, p_every_us double precision, p_burst double precision, p_max_waits_us double precision[], p_unspent double precision, p_kept double precision, p_spent_ago_us double precision, p_wanted double precision, p_lease_us double precision, p_now_us double precision)
  RETURNS TABLE(waits_us double precision[], leased double precision, processes integer)
@@ -1192,7 +1223,7 @@ BEGIN
   RETURN true;
 END $function$;
 
--- Defined in 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states, 20270102100524_pay_lists
+-- Defined in 20261229200000_queues, 20261231105000_delivery_policy, 20270102095000_run_states, 20270102100524_pay_lists, 20270105050000_payments
 CREATE OR REPLACE FUNCTION public.set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint, scope text DEFAULT NULL::text)
  RETURNS void
  LANGUAGE plpgsql
@@ -1202,13 +1233,13 @@ BEGIN
     AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE
     AND "slot" NOT BETWEEN 600000 AND 799999;
   INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
-      "reason", "remedy", "opened_ms", "sent_ms")
+      "cause", "reason", "remedy", "opened_ms", "sent_ms")
     SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",
-      i."reason", i."remedy", at_ms, sent
+      i."cause", i."reason", i."remedy", at_ms, sent
     FROM jsonb_to_recordset(items) AS i("slot" INT, "kind" TEXT, "chain" TEXT, "receiver" TEXT, "validUntilMs" BIGINT, "canRetry" BOOLEAN,
-      "key" TEXT, "reason" TEXT, "remedy" TEXT)
-    ON CONFLICT ("run_id", "slot") DO UPDATE SET "can_retry" = EXCLUDED."can_retry", "key" = EXCLUDED."key", "reason" = EXCLUDED."reason",
-      "remedy" = EXCLUDED."remedy" WHERE kept."closed_ms" IS NULL;
+      "key" TEXT, "cause" TEXT, "reason" TEXT, "remedy" TEXT)
+    ON CONFLICT ("run_id", "slot") DO UPDATE SET "can_retry" = EXCLUDED."can_retry", "key" = EXCLUDED."key", "cause" = EXCLUDED."cause",
+      "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy" WHERE kept."closed_ms" IS NULL;
 END $function$;
 
 -- Defined in 20261229051000_deleted_runs
@@ -1732,6 +1763,12 @@ CREATE TRIGGER nonce_settled BEFORE UPDATE ON public.nonce FOR EACH ROW WHEN (((
 
 -- Defined in 20270101000007_pruned_events
 CREATE TRIGGER open_item_close_parked AFTER UPDATE ON public.open_item FOR EACH ROW WHEN (((old.closed_ms IS NULL) AND (new.closed_ms IS NOT NULL) AND (new.slot = '-1'::integer) AND new.can_retry)) EXECUTE FUNCTION close_parked_event();
+
+-- Defined in 20270105050000_payments
+CREATE TRIGGER open_item_closed AFTER UPDATE ON public.open_item FOR EACH ROW WHEN (((old.closed_ms IS NULL) AND (new.closed_ms IS NOT NULL))) EXECUTE FUNCTION release_payments();
+
+-- Defined in 20270105050000_payments
+CREATE TRIGGER open_item_withdrawn AFTER DELETE ON public.open_item FOR EACH ROW WHEN ((old.closed_ms IS NULL)) EXECUTE FUNCTION release_payments();
 
 -- Defined in 20261231040000_proposals
 CREATE TRIGGER owner_act_reserved_nonce BEFORE INSERT ON public.owner_act FOR EACH ROW EXECUTE FUNCTION skip_reserved_nonce();

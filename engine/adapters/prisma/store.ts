@@ -29,6 +29,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPayListStore, type PayListStore } from './stores/pay-list-store'
+import { createPaymentStore, type PaymentStore } from './stores/payment-store'
 import { createProposalStore, type ProposalStore } from './stores/proposal-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
 import { createQueueStore, type QueueStore } from './stores/queue-store'
@@ -102,6 +103,7 @@ export interface Store
     AlertStore,
     OpenItemStore,
     PayListStore,
+    PaymentStore,
     ProposalStore,
     ApproverKeyStore,
     PublicationStore,
@@ -198,6 +200,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createAlertStore(db),
     ...createOpenItemStore(db),
     ...createPayListStore(db),
+    ...createPaymentStore(db),
     ...createProposalStore(db),
     ...createApproverKeyStore(db),
     ...createPublicationStore(db),

@@ -103,6 +103,8 @@ export interface NewOpenItem {
   canRetry?: boolean
   /** A later run that lists this key in `supersedes` closes the item. */
   key?: string
+  /** The code of what went wrong. */
+  cause?: string
   reason: string
   remedy: string
 }

@@ -111,3 +111,6 @@ export function itemKeysOf({ chain, batch, open, isUnique, isRepeated }: EndedBa
   const repeated = `${prefix}repeated`
   return { key: isRepeated ? repeated : undefined, supersedes: [repeated] }
 }
+
+/** Returns the key of the items that stand for a job’s payments with ids. Such an item is open while an unpaid payment points to it. */
+export const paymentsItemKey = (jobKey: string): string => `${jobKey}/payments`

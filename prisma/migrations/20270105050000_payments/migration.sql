@@ -1,0 +1,100 @@
+-- installation only
+-- The table has no foreign keys, because its rows outlive their runs.
+CREATE TABLE "payment" (
+    "deployment_id" TEXT NOT NULL,
+    "chain" TEXT NOT NULL,
+    "safe" TEXT NOT NULL,
+    "job" TEXT NOT NULL,
+    "key" TEXT NOT NULL,
+    "variant" TEXT NOT NULL,
+    "id" TEXT,
+    "round" TEXT,
+    "state" TEXT NOT NULL,
+    "cause" TEXT,
+    "transfers" JSONB,
+    "calls_hash" TEXT,
+    "description" TEXT NOT NULL,
+    "reason" TEXT NOT NULL,
+    "remedy" TEXT NOT NULL,
+    "is_polled" BOOLEAN NOT NULL,
+    "run_id" TEXT,
+    "run_number" INTEGER,
+    "item_run_id" TEXT,
+    "item_run_number" INTEGER,
+    "item_slot" INTEGER,
+    "opened_ms" BIGINT,
+    "dismissed_ms" BIGINT,
+    "reported_by" JSONB NOT NULL,
+    "created_ms" BIGINT NOT NULL,
+    "done_ms" BIGINT,
+    "paid_by" TEXT,
+    "tx_hash" TEXT,
+    CONSTRAINT "payment_pkey" PRIMARY KEY ("deployment_id", "chain", "safe", "job", "key", "variant"),
+    CONSTRAINT "payment_state_check" CHECK (
+      "state" IN ('due', 'held', 'dropped') AND "done_ms" IS NULL
+      OR "state" IN ('paid', 'marked_done') AND "done_ms" IS NOT NULL AND "item_run_id" IS NULL)
+);
+CREATE INDEX "payment_deployment_id_done_ms_idx" ON "payment"("deployment_id", "done_ms");
+CREATE INDEX "payment_unpaid_idx" ON "payment"("deployment_id", "chain", "safe", "job") WHERE "state" IN ('due', 'held');
+CREATE INDEX "payment_item_idx" ON "payment"("item_run_id", "item_slot") WHERE "item_run_id" IS NOT NULL;
+CREATE INDEX "payment_own_item_idx" ON "payment"("deployment_id", "item_run_number", "item_slot") WHERE "item_slot" >= 600000;
+
+ALTER TABLE "open_item" ADD COLUMN "cause" TEXT;
+
+CREATE OR REPLACE FUNCTION set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint, scope text DEFAULT NULL::text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"))
+    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE
+    AND "slot" NOT BETWEEN 600000 AND 799999;
+  INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
+      "cause", "reason", "remedy", "opened_ms", "sent_ms")
+    SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",
+      i."cause", i."reason", i."remedy", at_ms, sent
+    FROM jsonb_to_recordset(items) AS i("slot" INT, "kind" TEXT, "chain" TEXT, "receiver" TEXT, "validUntilMs" BIGINT, "canRetry" BOOLEAN,
+      "key" TEXT, "cause" TEXT, "reason" TEXT, "remedy" TEXT)
+    ON CONFLICT ("run_id", "slot") DO UPDATE SET "can_retry" = EXCLUDED."can_retry", "key" = EXCLUDED."key", "cause" = EXCLUDED."cause",
+      "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy" WHERE kept."closed_ms" IS NULL;
+END $function$;
+
+-- Everything that is open: the stored items, and the unpaid payments that no stored item stands for.
+CREATE VIEW "current_open_item" AS
+  SELECT "run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key", "cause", "reason",
+      "remedy", "opened_ms"
+    FROM "open_item" WHERE "closed_ms" IS NULL
+  UNION ALL
+  SELECT "item_run_id", "item_slot", "deployment_id", "item_run_number", 'call', NULL, NULL, NULL, FALSE, NULL, "cause", "reason", "remedy",
+      "opened_ms"
+    FROM "payment" WHERE "item_slot" >= 600000;
+
+-- Every change of a deployment's payments takes this lock. A transaction that also locks open items must lock those first.
+CREATE FUNCTION lock_payments(deployment text) RETURNS void LANGUAGE sql AS $function$
+  SELECT pg_advisory_xact_lock(hashtextextended('payments/' || deployment, 0))
+$function$;
+
+-- Updates the payments that an item stood for, once it is closed or withdrawn. A payment without an id is known only by its item, so its row
+-- goes with the item, and the chain adds another if the payment is made.
+CREATE FUNCTION release_payments() RETURNS trigger LANGUAGE plpgsql AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM "payment" WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot") THEN
+    RETURN NULL;
+  END IF;
+  PERFORM lock_payments(OLD."deployment_id");
+  IF NEW."closed_as" IS DISTINCT FROM 'dismissed' THEN
+    DELETE FROM "payment" WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot" AND "key" = '0x' || repeat('0', 64);
+  END IF;
+  IF NEW."retry_run_id" IS NOT NULL THEN
+    UPDATE "payment" SET "state" = 'due', "run_id" = NEW."retry_run_id", "run_number" = (SELECT "number" FROM "run" WHERE "id" = NEW."retry_run_id")
+      WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot";
+  END IF;
+  UPDATE "payment" SET "item_run_id" = NULL, "item_run_number" = NULL, "item_slot" = NULL, "opened_ms" = NULL,
+      "dismissed_ms" = CASE WHEN NEW."closed_as" = 'dismissed' THEN NEW."closed_ms" END
+    WHERE "item_run_id" = OLD."run_id" AND "item_slot" = OLD."slot";
+  RETURN NULL;
+END $function$;
+
+CREATE TRIGGER open_item_closed AFTER UPDATE ON "open_item" FOR EACH ROW WHEN (OLD."closed_ms" IS NULL AND NEW."closed_ms" IS NOT NULL)
+  EXECUTE FUNCTION release_payments();
+CREATE TRIGGER open_item_withdrawn AFTER DELETE ON "open_item" FOR EACH ROW WHEN (OLD."closed_ms" IS NULL) EXECUTE FUNCTION release_payments();
