@@ -13,6 +13,7 @@ export async function findIdleRuns(db: Database, runs: readonly { id: string; st
   const rows = await db.$queryRaw`select run_id as id from agreement a where run_id = any(${skipped})
     and not exists (select from event where run_id = a.run_id and type = 'run.ended' and data->>'code' is not null)
     and not exists (select from effect where run_id = a.run_id)
-    and not exists (select from open_item where run_id = a.run_id)`
+    and not exists (select from open_item where run_id = a.run_id)
+    and not exists (select from current_open_item where run_id = a.run_id)`
   return new Set(idsSchema.parse(rows).map(({ id }) => id))
 }

@@ -60,14 +60,19 @@ BEGIN
 END $function$;
 
 -- Everything that is open: the stored items, and the unpaid payments that no stored item stands for.
+-- The filter is outside the union, because Postgres pushes no order and no join condition into a branch that has a WHERE of its own.
 CREATE VIEW "current_open_item" AS
   SELECT "run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key", "cause", "reason",
       "remedy", "opened_ms"
-    FROM "open_item" WHERE "closed_ms" IS NULL
-  UNION ALL
-  SELECT "item_run_id", "item_slot", "deployment_id", "item_run_number", 'call', NULL, NULL, NULL, FALSE, NULL, "cause", "reason", "remedy",
-      "opened_ms"
-    FROM "payment" WHERE "item_slot" >= 600000;
+  FROM (
+    SELECT "run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key", "cause", "reason",
+        "remedy", "opened_ms", "closed_ms" IS NULL AS "is_open"
+      FROM "open_item"
+    UNION ALL
+    SELECT "item_run_id", "item_slot", "deployment_id", "item_run_number", 'call'::text, NULL::text, NULL::text, NULL::bigint, FALSE, NULL::text,
+        "cause", "reason", "remedy", "opened_ms", "item_slot" >= 600000
+      FROM "payment") AS "item"
+  WHERE "is_open";
 
 -- Every change of a deployment's payments takes this lock. A transaction that also locks open items must lock those first.
 CREATE FUNCTION lock_payments(deployment text) RETURNS void LANGUAGE sql AS $function$

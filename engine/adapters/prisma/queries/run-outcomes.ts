@@ -34,7 +34,7 @@ const SUSPECT_RUNS = Prisma.sql`select * from (
     union all select newest.* from unnest(array['failed', 'partly_settled']) as wanted(status) cross join lateral (
       select id, number, version, created_ms, ended_ms, turn, waits_for from run where deployment_id = d.id and status = wanted.status
         and created_ms >= v.created_ms order by created_ms desc limit ${MAX_ENDED_RUNS}) newest
-      where turn is null or (select true from open_item where run_id = newest.id and closed_ms is null limit 1)) suspect
+      where turn is null or (select true from current_open_item where run_id = newest.id limit 1)) suspect
   where version = d.version`
 
 /** The signed reports of those runs that no transaction has delivered, and that are still needed. An unsent one has only its signatures. */

@@ -156,8 +156,8 @@ export function createAlertStore(db: Database): AlertStore {
               from failing_feeds where deployment_id = d.id) f) as "failingFeeds",
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
-            (select jsonb_build_object('runNumber', run_number, 'reason', reason) from open_item
-              where deployment_id = d.id and closed_ms is null and key is distinct from ${SETTINGS_LOST}
+            (select jsonb_build_object('runNumber', run_number, 'reason', reason) from current_open_item
+              where deployment_id = d.id and key is distinct from ${SETTINGS_LOST}
               order by run_number, slot limit 1) as "firstOpenItem",
             (select jsonb_build_object('id', id, 'reason', reason) from run where deployment_id = d.id and ended_ms is not null
               order by created_ms desc limit 1) as "lastRun"

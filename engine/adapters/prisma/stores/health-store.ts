@@ -193,7 +193,7 @@ const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'ol
     select until_ms, queued_ms from sighting where deployment_id = d.id and input is not null
     order by position, key limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedSightings",
   (select jsonb_build_object('count', count(*), 'oldestMs', min(opened_ms)) from (
-    select opened_ms from open_item where deployment_id = d.id and closed_ms is null and key is distinct from ${SETTINGS_LOST}
+    select opened_ms from current_open_item where deployment_id = d.id and key is distinct from ${SETTINGS_LOST}
     order by run_number, slot limit ${MAX_COUNTED}) counted having count(*) > 0) as "openItems",
   (select min(r.due_ms)::float8 from open_item o join run r on r.id = o.run_id
     where o.deployment_id = d.id and o.closed_ms is null and o.key = ${MESSAGES_LOST}) as "repeatFromMs"`

@@ -66,8 +66,8 @@ const METRICS_SQL = `select
   ${jsonArray('select status, count(*) from deployment group by 1')} as deployments,
   (select count(*)::int from deployment where status = 'running' and id in (select deployment_id from failing where runs >= $2
     union all select deployment_id from failing_feeds, jsonb_each(streaks) feed where (feed.value->>'runs')::int >= $2)) as failing,
-  (select count(*)::int from open_item i join deployment d on d.id = i.deployment_id
-    where i.closed_ms is null and d.status <> 'closed') as "openItems",
+  (select count(*)::int from current_open_item i join deployment d on d.id = i.deployment_id
+    where d.status <> 'closed') as "openItems",
   (select count(*)::int from incident i join deployment d on d.id = i.deployment_id
     where i.ended_ms is null and i.kind = 'committee_degraded' and d.status = 'running') as degraded,
   ${jsonArray(`select address, name, seen_ms as "seenMs", deployments, missed_deployments as "missedDeployments" from operator

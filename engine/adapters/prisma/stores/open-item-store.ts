@@ -49,12 +49,12 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
     )
   },
   async changedOpenItems() {
-    const isWork = Prisma.sql`closed_ms is null and key is distinct from ${SETTINGS_LOST}`
+    const isWork = Prisma.sql`key is distinct from ${SETTINGS_LOST}`
     // The recursion is a loose index scan: it reads one entry for each deployment, however many items that has.
     const rows = await db.$queryRaw`with recursive affected(deployment_id) as (
-          select min(deployment_id) from open_item where ${isWork}
+          select min(deployment_id) from current_open_item where ${isWork}
           union all
-          select (select min(deployment_id) from open_item where ${isWork} and deployment_id > affected.deployment_id)
+          select (select min(deployment_id) from current_open_item where ${isWork} and deployment_id > affected.deployment_id)
           from affected where deployment_id is not null)
         select d.id from affected full join (
           select deployment_id from incident where ended_ms is null and subject = ${OPEN_ITEMS_SUBJECT}) recorded using (deployment_id)
