@@ -17,6 +17,7 @@ test.each([
 
 test.each([
   [{}, { isLatePayday: true }, 'late-paydays'],
+  [{}, { isRereading: true }, 'rereadings'],
   [{}, { declaresUnpaid: true }, 'unpaid-calls'],
   [{}, { hasPayList: true }, 'pay-lists'],
   [{}, { hasPersonalSignature: true }, 'personal-signatures'],

@@ -11,6 +11,7 @@ interface RunFacts {
   hasPersonalSignature?: boolean
   isEventRetry?: boolean
   isLatePayday?: boolean
+  isRereading?: boolean
   declaresUnpaid?: boolean
   hasValues?: boolean
   hasPayList?: boolean
@@ -69,6 +70,13 @@ export const LATE_PAYDAYS: Feature = {
   inRun: ({ isLatePayday = false }) => isLatePayday,
 }
 
+/** The owner’s `retry` act for a report whose source is read again. */
+export const REREADINGS: Feature = {
+  name: 'rereadings',
+  title: 'retries that read a list again',
+  inRun: ({ isRereading = false }) => isRereading,
+}
+
 /** The owner’s `retry` act with the declaration `unpaid`. */
 export const UNPAID_CALLS: Feature = {
   name: 'unpaid-calls',
@@ -113,6 +121,7 @@ export const FEATURES: readonly Feature[] = [
   { name: 'pay-lists', title: 'lists that are paid row by row', inRun: ({ hasPayList = false }) => hasPayList },
   { name: 'steps-after-writes', title: 'steps after a write', inStep: ({ after }) => after !== undefined },
   PERSONAL_SIGNATURES,
+  REREADINGS,
 ]
 
 /** Returns the features that terms use. */

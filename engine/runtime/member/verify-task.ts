@@ -3,6 +3,7 @@ import type { MemberTask, StateProof } from '../../interfaces'
 import { explainInvalidEventRetry } from '../../protocol/attest/check-event-retry'
 import { withGasPerFeed } from '../../protocol/attest/group-writes'
 import { explainInvalidRelease } from '../../protocol/attest/releases'
+import { findRereadingObstacle, isRereading, REREADING_REFUSED } from '../../protocol/attest/rereading'
 import { bundleOfRun } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { type DeploymentTerms, hasValues, startsRun } from '../../protocol/deploy/act'
@@ -165,7 +166,9 @@ async function verifyTrigger(
   if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) throw refuse('This worker does not know how to check the trigger.')
   if (trigger.witness === 'gateway' && !bundle.content.permissions.gatewayTrust)
     throw refuse('The owner did not sign to trust the gateway.')
-  const retryAct = run.act?.act.action === 'retry' ? run.act.act : undefined
+  if (isRereading(run) && findRereadingObstacle(trigger, bundle.content, catalogue)) throw refuse(REREADING_REFUSED)
+  // Apart from that, a rereading is verified as a manual run.
+  const retryAct = run.act?.act.action === 'retry' && !isRereading(run) ? run.act.act : undefined
   const reason = paysPayday(retryAct)
     ? explainInvalidLateRun(trigger, retryAct, run)
     : retriesEvent(retryAct)

@@ -4,6 +4,7 @@ import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
 import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
+import { isRereading } from '../../protocol/attest/rereading'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../protocol/committee/committee'
@@ -180,6 +181,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     hasLedgerSignature: await hasLedgerSignature(signedActs),
     hasPersonalSignature: await hasPersonalSignature(signedActs),
     ...prepared,
+    isRereading: isRereading(run),
     isLatePayday: paysPayday(run.act?.act),
     hasPayList: agreement?.dueRows !== undefined,
     hasValues: hasValues(run.act?.act),

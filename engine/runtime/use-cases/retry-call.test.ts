@@ -51,11 +51,15 @@ test.each([
     const isLost = vi.spyOn(lost, 'isLost').mockResolvedValue(true)
     const store = {
       ...nodesWith(UNPAID_CALLS, nodes),
-      run: async () => ({}),
+      run: async () => ({ triggerKey: 'webhook:1' }),
       events: async () => events,
       hasDeletedRunAfter: async () => isDeleted,
     }
-    const planned = planRetry({ store, chains: new Map() }, { status: 'running' }, { action: 'retry', run: idOf(1), slot: 0, unpaid })
+    const planned = planRetry(
+      { store, chains: new Map() },
+      { id: idOf(2), status: 'running' },
+      { action: 'retry', run: idOf(1), slot: 0, unpaid },
+    )
     expect(await planned.then(() => isLost.mock.lastCall[2]).catch(({ message }) => message)).toEqual(expected)
   },
 )
@@ -97,6 +101,7 @@ test.each([
   vi.spyOn(proofs, 'drawOf').mockResolvedValue(null)
   vi.spyOn(load, 'loadVersion').mockRejectedValue(new Error('The signatures suffice.'))
   const store = {
+    run: async () => null,
     itemState: async () => ({ closedAs: null, canRetry: true }),
     attestations: async () => digests.map((digest) => ({ digest, signature: '0x' })),
   }

@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord, RunRecord } from '../../interfaces'
 import { explainUntrustedSigners, signersOfReport } from '../../protocol/attest/check-retry'
 import { withDecimalStrings } from '../../protocol/attest/families'
+import { isRereading } from '../../protocol/attest/rereading'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
@@ -27,14 +28,16 @@ import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
 import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorized } from './admit-act'
+import { chooseRetry } from './checks/choose-retry'
 import { planEventRetry } from './checks/plan-event-retry'
 import { planLateRun } from './checks/plan-late-run'
+import { planRereading } from './checks/plan-rereading'
 import { runUnderWay } from './manual-run'
 import { versionStart } from './version-start'
 
 /**
- * Starts the run that signs an expired call again, retries an event or pays a missed payday. The act, the run and the closing
- * of the open item are stored together.
+ * Starts the run that signs an expired call again, reads a polled list again, retries an event or pays a missed payday. The act, the run
+ * and the closing of the open item are stored together. A rereading leaves the item open, until a run has taken over its payments.
  * @throws {Fault} `retry_refused`, `retry_too_early`, `not_running`, `operator_stopped`, `act_replayed`, `too_many_runs`, `backlog_full`,
  * `queue_full`, `run_under_way`, `chain_unknown`, `chain_unreachable`.
  */
@@ -43,30 +46,37 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const deployment = await requireAuthorized(await store.deployment(act.deployment), signed, act)
   const { id, name, version } = deployment
   checkName(act, name)
-  const planned = await planRetry(deps, deployment, act)
-
   const atMs = clock.nowMs()
+  const planned = await planRetry(deps, deployment, act, atMs)
+
   const start = { deployment: id, version, ...planned, dueMs: atMs, atMs }
-  // A late run follows the rules of the scheduled run that it replaces.
-  const order = paysPayday(act) ? { exclusive: (await versionStart(deps, id, version)).exclusive } : ({ queue: 'ordered' } as const)
-  const run = { ...newRun({ ...start, ...order }), act: signed, retries: { run: act.run, slot: act.slot } }
+  const rereads = isRereading({ ...planned, act: signed })
+  // A late run and a rereading follow the rules of the scheduled run that they replace.
+  const order =
+    paysPayday(act) || rereads ? { exclusive: (await versionStart(deps, id, version)).exclusive } : ({ queue: 'ordered' } as const)
+  const run = { ...newRun({ ...start, ...order }), act: signed, ...(!rereads && { retries: { run: act.run, slot: act.slot } }) }
   const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'stale') return retryCall(deps, signed, act)
+  if (rereads) throw runUnderWay()
   throw (await store.itemState(act.run, act.slot))?.closedAs === null && 'exclusive' in order ? runUnderWay() : notOpen()
 }
 
-/** Checks that an item could be retried now, and returns the key and the input of the run that would do so. */
+/** Checks that an item could be retried at `atMs`, and returns the key and the input of the run that would do so. */
 export async function planRetry(
   deps: ActDeps,
   { id, status, operatorStop, version }: DeploymentRecord,
   act: RetryAct,
+  atMs: number,
 ): Promise<Pick<RunRecord, 'triggerKey' | 'input'>> {
   if (operatorStop) throw stoppedByAdmin(operatorStop)
   if (status !== 'running') throw notRunning('The deployment is paused.')
   if (paysPayday(act)) return planLateRun(deps, await loadVersion(deps, id, version), act)
   if (retriesEvent(act)) return planEventRetry(deps, await loadVersion(deps, id, version), act)
+  const choice = await chooseRetry(deps, { id, version }, act)
+  if (choice.kind === 'refused') throw refused(choice.reason, choice.remedy)
+  if (choice.kind === 'read_again') return planRereading(deps, await loadVersion(deps, id, version), act, atMs)
   const { old, input } = await loadRetry(deps, act)
   await checkVersion(deps, await loadVersion(deps, id, version), old, input)
   const conflict = await findRetryConflict(deps, version, input)

@@ -4,6 +4,7 @@ import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
 import { explainInvalidEventRetry } from '../../../protocol/attest/check-event-retry'
 import { explainInvalidRetry, signersOfReport } from '../../../protocol/attest/check-retry'
 import { explainInvalidRelease } from '../../../protocol/attest/releases'
+import { findRereadingObstacle, isRereading, REREADING_REFUSED } from '../../../protocol/attest/rereading'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../../protocol/attest/retry'
 import { retriesEvent } from '../../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../../protocol/committee/committee'
@@ -84,7 +85,9 @@ export async function checkTrigger(replay: Replay): Promise<string> {
     await checkRunAct(replay, run.act)
     return `the event of run ${run.act.act.run}, retried by the owner and attested by the members`
   }
-  if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
+  if (isRereading(run)) {
+    if (findRereadingObstacle(trigger, bundle.content, catalogue)) throwDifference(REREADING_REFUSED)
+  } else if (run.act?.act.action === 'retry') return checkRetry(replay, run.act, run.act.act)
   if (isTimed) assertEqual('run.input', run.input, inputOfRun(trigger, run.dueMs, run.act?.act))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)
   if (run.act) {

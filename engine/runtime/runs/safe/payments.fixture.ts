@@ -29,7 +29,7 @@ export const payeeOf = (id: number): Address => pad(`0xbee${id}`, { size: 20 })
 
 /** Opens a coordinator with four nodes, on a chain that prunes state and whose finality lags, and an API that lists payments. */
 export async function openPayments(otherHosts: readonly string[] = []) {
-  let list: unknown[] = []
+  let list: unknown = []
   const api = await startLoopback((_, response) =>
     response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(list)),
   )
@@ -125,6 +125,10 @@ export async function openPayments(otherHosts: readonly string[] = []) {
     coordinator,
     deploy,
     listGraph,
+    /** Changes what the API returns, without starting a run. */
+    setSource(body: unknown) {
+      list = body
+    },
     query,
     url: installation.anvil.url,
     pass: suite.pass,

@@ -4,7 +4,7 @@ import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { foldRun } from '../../../protocol/record/run-view'
-import { graphOf } from '../../../workflow/compile/safe-calls.fixture'
+import { graphOf, manualCallsGraph } from '../../../workflow/compile/safe-calls.fixture'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { senderKey } from '../../testing/webhook.fixture'
@@ -138,9 +138,13 @@ test('a list that cannot be encoded is one item, which only a run with its ids c
 })
 
 test('a call is not signed again while the Safe grants other rules, and its retry knows its ids', async () => {
-  const job = await openJob()
+  const graph = ({ address, token }) => {
+    const calls = [{ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), amount: '10', allowance: '1000' }]
+    return manualCallsGraph({ safe: address, job: 'payouts', calls }, { onceId: '1' })
+  }
+  const job = await openJob({ graph })
   await job.safe.grant({ ...job.account, rules: [] }, job.forwarder)
-  const { run } = await job.run({ 1: '10' })
+  const { run } = await job.run()
   expect(run.reason).toContain('other rules')
   await payments.expire()
   await expect(job.queue.retry(run.id, 0)).rejects.toMatchObject({ code: 'retry_refused', message: expect.stringContaining('other rules') })

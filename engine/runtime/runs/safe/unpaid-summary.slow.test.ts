@@ -82,7 +82,7 @@ test.each([
 test.each([
   ['simulated workers', []],
   ['nodes', OPERATORS],
-])('a report that fails in every run is reported once, and so is its payment after it is signed again (%s)', async (_, operators) => {
+])('a report that fails in every run is reported once, and so is its payment after a retry (%s)', async (_, operators) => {
   const job = await openJob(operators)
   await job.fund('1')
   const runs = [(await job.run({ 1: '0.3' })).run.id, (await job.run({ 1: '0.3' })).run.id]

@@ -3,7 +3,7 @@ import { Fault } from '../../../../bricks/kit'
 import type { ActProposalRecord } from '../../../adapters/prisma/store'
 import { retryKey } from '../../../protocol/attest/retry'
 import { nextAttemptKey, TRIGGER_SLOT } from '../../../protocol/chain-watch/event-retry'
-import type { OwnerAct } from '../../../protocol/deploy/act'
+import { type OwnerAct, startsRun } from '../../../protocol/deploy/act'
 import { actHash } from '../../../protocol/deploy/transfer'
 import { runIdOf } from '../../../protocol/observe/witness'
 import { actKey } from '../../../protocol/schedule/due'
@@ -46,19 +46,22 @@ export function statusOf(record: ActProposalRecord, nowMs: number): ProposalStat
 /** Whether a proposal with this status can still be applied. */
 export const isOpen = (status: ProposalStatus): boolean => status === 'pending' || status === 'approved'
 
+/** Returns the key of the run that an act has started, if any. */
+async function triggerKeyOf(store: CaseDeps['store'], deployment: Hex, act: OwnerAct): Promise<string | undefined> {
+  if (!startsRun(act)) return undefined
+  const manualKey = actKey(act.nonce)
+  if (act.action === 'run' || (await store.run(runIdOf(deployment, manualKey)))) return manualKey
+  if (act.action !== 'retry') return undefined
+  const retried = act.slot === TRIGGER_SLOT ? await store.run(act.run) : null
+  return retried ? nextAttemptKey(retried.triggerKey) : retryKey(act)
+}
+
 export async function viewProposal({ store, clock }: Pick<CaseDeps, 'store' | 'clock'>, record: ActProposalRecord): Promise<ProposalView> {
   const { id, deployment, name, workflowId, approvers, proposer, createdMs, baseVersion, approvals } = record
   const { act } = record.signed
   const status = statusOf(record, clock.nowMs())
   const isUnapplied = status === 'approved' && act.action !== 'transfer'
-  const retried = act.action === 'retry' && act.slot === TRIGGER_SLOT ? await store.run(act.run) : null
-  const triggerKey = retried
-    ? nextAttemptKey(retried.triggerKey)
-    : act.action === 'run' || (act.action === 'release' && (await store.run(runIdOf(deployment, actKey(act.nonce)))))
-      ? actKey(act.nonce)
-      : act.action === 'retry'
-        ? retryKey(act)
-        : undefined
+  const triggerKey = await triggerKeyOf(store, deployment, act)
   return {
     id,
     deployment,

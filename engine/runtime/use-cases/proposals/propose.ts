@@ -132,7 +132,7 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   }
   checkAgainstKeys(signed, deployment)
   checkName(act, name)
-  if (act.action === 'retry') await planRetry(deps, deployment, act)
+  if (act.action === 'retry') await planRetry(deps, deployment, act, deps.clock.nowMs())
   else if (act.action === 'release') await checkRelease(deps, deployment, act, deps.clock.nowMs())
   else if (act.action === 'run') await requireManualStart(deps, act)
   else stateAfter(act.action, deployment)

@@ -1,0 +1,105 @@
+// Decides whether the retry of a failed report reads its source again or signs its stored values. The decision needs only the run and its
+// workflow, so it also holds for items of earlier releases and for pruned runs.
+
+import type { Hex } from 'viem'
+import type { DeploymentRecord, RunRecord } from '../../../interfaces'
+import { writeOfSlot } from '../../../protocol/agree/due-rows'
+import { findRereadingObstacle, type RereadingObstacle } from '../../../protocol/attest/rereading'
+import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
+import { triggerOf } from '../../../protocol/schedule/due'
+import { batchOf } from '../../../protocol/settle/safe-batch/batch'
+import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { polledPaymentOf } from '../../../workflow/compile/polled-payment'
+import { namedWritesOf } from '../../runs/call-origin'
+import { type LoadedVersion, loadVersion } from '../../runs/load'
+import type { CaseDeps } from '../deps'
+
+type Deps = Pick<CaseDeps, 'store' | 'catalogue'>
+
+/** A report, by its run and its slot. */
+export interface ReportRef {
+  run: Hex
+  slot: number
+}
+
+/** What the retry of a report does. */
+export type RetryChoice = { kind: 'sign_stored' } | { kind: 'read_again' } | { kind: 'refused'; reason: string; remedy: string }
+
+const SIGN_STORED = { kind: 'sign_stored' } as const
+const RECENT_RUNS = 20
+const NOT_SIGNED_AGAIN = 'The report is not signed again, because its source may have changed since.'
+
+/** Returns what a retry of one of a deployment’s reports would do now. */
+export async function chooseRetry(
+  deps: Deps,
+  { id, version }: Pick<DeploymentRecord, 'id' | 'version'>,
+  report: ReportRef,
+): Promise<RetryChoice> {
+  const origin = await findOrigin(deps, report)
+  if (!origin || origin.run.deploymentId !== id) return SIGN_STORED
+  const { run, slot } = origin
+  const old = await loadVersion(deps, id, run.version)
+  const job = await findJob(deps, old, { run: run.id, slot })
+  const polled = job && isStartedByTime(deps, old) && polledPaymentOfJob(deps, old, job)
+  if (!polled) return SIGN_STORED
+  // A source of single payments moves on to other ids, and then only the report knows this one. A reading with its id closes the item.
+  if (polled === 'payment' && (run.kind === 'form' || (await wasReadSince(deps, run)))) return SIGN_STORED
+
+  const newest = await loadVersion(deps, id, version)
+  const trigger = triggerOf(newest.bundle.content, deps.catalogue, id)
+  const isStillPolled = trigger && polledPaymentOfJob(deps, newest, job)
+  const obstacle = isStillPolled ? findRereadingObstacle(trigger, newest.bundle.content, deps.catalogue) : 'job_removed'
+  return obstacle ? { kind: 'refused', reason: NOT_SIGNED_AGAIN, remedy: remedyOf(obstacle, run) } : { kind: 'read_again' }
+}
+
+/** Follows a report back through its retries, as far as their runs are stored. */
+async function findOrigin(deps: Deps, { run: id, slot }: ReportRef): Promise<{ run: RunRecord; slot: number } | undefined> {
+  const run = await deps.store.run(id)
+  if (!run) return undefined
+  return (isRetry(run) && (await findOrigin(deps, retriedCallOf(run)))) || { run, slot }
+}
+
+/** Returns the target of a report’s write. A recovered call may come from an unknown version, so its payload counts, not its slot. */
+async function findJob({ store, catalogue }: Deps, version: LoadedVersion, report: ReportRef): Promise<string | undefined> {
+  const call = (await store.recoveredCall(report))?.call
+  if (!call) return writeOfSlot(namedWritesOf(catalogue, version), report.slot)?.target
+  const batch = batchOf({ receiver: call.report.receiver, payload: call.payload })
+  return batch && jobKeyOf({ chain: call.chain, safe: batch.safe, job: batch.job })
+}
+
+function polledPaymentOfJob({ catalogue }: Deps, { bundle: { content } }: LoadedVersion, job: string) {
+  const write = content.settlements.find(({ account }) => account && jobKeyOf(account) === job)
+  return write && polledPaymentOf(content, catalogue, write.node)
+}
+
+/** Whether a schedule or the owner started a run. A recovered run has no kind that says so, but its version’s trigger does. */
+function isStartedByTime({ catalogue }: Deps, { bundle }: LoadedVersion): boolean {
+  const trigger = triggerOf(bundle.content, catalogue)
+  return !trigger?.delivery && !trigger?.watch
+}
+
+/** Whether a later run has agreed on what the sources show, and has got far enough to replace an item with the same id. */
+async function wasReadSince({ store }: Deps, { deploymentId, number }: RunRecord): Promise<boolean> {
+  for (const run of await store.runs({ deployment: deploymentId, limit: RECENT_RUNS })) {
+    if (run.number <= number || run.endedMs === null || isRetry(run)) continue
+    const isRead = run.status === 'skipped' ? (await store.agreement(run.id)) !== null : (await store.attestations(run.id)).length > 0
+    if (isRead) return true
+  }
+  return false
+}
+
+function remedyOf(obstacle: RereadingObstacle | 'job_removed', { act }: RunRecord): string {
+  switch (obstacle) {
+    case 'job_removed':
+      return 'The newest version no longer pays this job from a source. Have what is still owed paid another way, and dismiss the item.'
+    case 'no_manual_runs':
+      return 'This workflow cannot be run manually. Its next run pays what the source shows then.'
+    case 'repeats_work':
+      return 'The next run pays what the source shows then. Run now does so at once, but may repeat the workflow’s other calls and messages.'
+    case 'needs_values': {
+      const values = act && 'values' in act.act ? act.act.values : undefined
+      const listed = values ? ` (${values.map(({ name, value }) => `${name}: ${JSON.stringify(value)}`).join(', ')})` : ''
+      return `To continue this round, choose Run now with the same values${listed}. That run pays the unpaid rows of the list as it stands.`
+    }
+  }
+}

@@ -1,0 +1,115 @@
+import { afterAll, expect, test } from 'vitest'
+import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
+import { retryKey } from '../../protocol/attest/retry'
+import { REREADINGS } from '../../protocol/deploy/features'
+import { graphOf } from '../../workflow/compile/safe-calls.fixture'
+import { OPERATORS } from '../coordinator/queue-suite.fixture'
+import { skippedRun } from '../runs/new-run'
+import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
+import { openSafe } from '../testing/safe.fixture'
+
+const payments = await openPayments()
+afterAll(() => payments.close())
+const { deps, installation } = payments.coordinator
+const row = (id: string, payee: number, amount: string) => ({ id, to: payeeOf(payee), amount })
+const OLD_LIST = [row('A-1', 1, '100'), row('A-2', 2, '410'), row('A-3', 3, '90')]
+const NEW_LIST = [row('A-1', 1, '100'), row('A-2', 4, '41')]
+
+/** Deploys a job that its Safe has not granted, and lets the report of one run expire. */
+async function failOnce(graph, source, operators = []) {
+  const safe = await openSafe(payments.url)
+  const job = await payments.deploy(safe, graph(safe), operators)
+  payments.setSource(source)
+  const { run: failed } = await job.queue.act('run')
+  await job.until(failed, ({ run }) => run.status === 'settling' || run.endedMs !== null)
+  await payments.expire()
+  await job.finish(failed)
+  await job.setUp()
+  const paid = () => Promise.all([1, 2, 3, 4].map(async (id) => Number(await safe.tokensOf(payeeOf(id))) / 1e6))
+  return { ...job, safe, failed, paid }
+}
+
+test.each([
+  ['simulated workers', 1, []],
+  ['simulated workers', 3, []],
+  ['four nodes', 2, OPERATORS],
+])('with %s, a retry pays a list of version %i as it stands now', async (_, version, operators) => {
+  const job = await failOnce((safe) => payments.listGraph(safe, {}, version), OLD_LIST, operators)
+  expect(await job.openItems()).toMatchObject([{ can_retry: true }])
+  payments.setSource(NEW_LIST)
+  const retry = await job.queue.retry(job.failed, 0)
+  expect(await job.openItems()).toHaveLength(1)
+  const { run } = await job.finish(retry.run)
+  expect([run.status, (await deps.store.run(run.id)).kind, await job.paid()]).toEqual(['settled', 'manual', [100, 0, 0, 41]])
+  const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
+  expect(evidence.features).toContain(REREADINGS.name)
+  expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
+})
+
+const listGraph = (safe) => ({ ...payments.listGraph(safe, {}, 2), name: 'A feed' })
+const extend = (graph, nodes, wires) => {
+  const added = graphOf(nodes, wires)
+  return { ...graph, nodes: [...graph.nodes, ...added.nodes], wires: [...graph.wires, ...added.wires] }
+}
+
+test('nodes without rereadings refuse the retry, and a manual run pays the current list', async () => {
+  const job = await failOnce(listGraph, OLD_LIST, OPERATORS)
+  const renameFeature = (...names: string[]) => payments.query('update operator set about = replace(about::text, $1, $2)::jsonb', names)
+  await renameFeature(REREADINGS.name, 'other-feature')
+  await expect(job.queue.retry(job.failed, 0)).rejects.toMatchObject({ code: 'retry_refused', remedy: expect.stringContaining('Run now') })
+  await job.run(NEW_LIST)
+  await renameFeature('other-feature', REREADINGS.name)
+  expect(await job.paid()).toEqual([100, 0, 0, 41])
+})
+
+test('a retry is refused once the workflow has a message that an extra run would repeat', async () => {
+  const job = await failOnce(listGraph, OLD_LIST)
+  await job.queue.upgrade(
+    extend(listGraph(job.safe), { tell: ['notify@6', { url: 'https://example.org/hook', message: 'Hi' }] }, ['start.run > tell.run']),
+  )
+  await expect(job.queue.retry(job.failed, 0)).rejects.toMatchObject({
+    code: 'retry_refused',
+    remedy: expect.stringContaining('may repeat'),
+  })
+  expect(await job.openItems()).toHaveLength(1)
+})
+
+test('the item of a list that an earlier release has signed again is read again too', async () => {
+  const job = await failOnce(listGraph, OLD_LIST)
+  const retry = { deployment: job.queue.id, version: 1, triggerKey: retryKey({ run: job.failed, slot: 0 }), input: null, dueMs: 0, atMs: 0 }
+  const item = { kind: 'call', slot: 0, canRetry: true, reason: 'The report has expired.', remedy: '' }
+  const stored = { ...skippedRun(retry, { code: 'expired', reason: item.reason }), openItems: [item] }
+  await deps.store.recordRun(stored)
+  payments.setSource(NEW_LIST)
+  await job.finish((await job.queue.retry(stored.run, 0)).run)
+  expect(await job.paid()).toEqual([100, 0, 0, 41])
+})
+
+/** Pays the amount of the one row that the API returns to the first payee, under the row’s id. */
+function singleGraph({ address, token }) {
+  const calls = [{ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), allowance: '1000' }]
+  const list = payments.listGraph({ address, token })
+  const source = { ...list, nodes: list.nodes.filter(({ id }) => id !== 'pay'), wires: list.wires.filter(({ to }) => to.node !== 'pay') }
+  const nodes = {
+    id: ['json-select@6', { path: '$.id', as: 'text' }],
+    amount: ['json-select@6', { path: '$.amount', as: 'decimal' }],
+    pay: ['safe-calls@2', { safe: address, job: 'invoices', calls }],
+  }
+  return extend(source, nodes, ['agree.value > id.json', 'agree.value > amount.json', 'id.value > pay.onceId', 'amount.value > pay.amount'])
+}
+
+test('a single payment is read again, and paid as its source has corrected it', async () => {
+  const job = await failOnce(singleGraph, row('A-2', 1, '410'))
+  payments.setSource(row('A-2', 1, '41'))
+  await job.finish((await job.queue.retry(job.failed, 0)).run)
+  expect([await job.paid(), await job.openItems()]).toEqual([[41, 0, 0, 0], []])
+})
+
+test('a single payment is signed again once its source has moved on to another id', async () => {
+  const job = await failOnce(singleGraph, row('A-2', 1, '410'))
+  payments.setSource(row('A-3', 1, '90'))
+  await job.finish((await job.queue.retry(job.failed, 0)).run)
+  expect(await job.paid()).toEqual([90, 0, 0, 0])
+  await job.finish((await job.queue.retry(job.failed, 0)).run)
+  expect([await job.paid(), await job.openItems()]).toEqual([[500, 0, 0, 0], []])
+})

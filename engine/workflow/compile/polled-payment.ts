@@ -1,0 +1,30 @@
+import { accountOf, type Content } from './accounts'
+import { type Catalogue, findBrick } from './catalogue'
+import { paymentIdOf } from './payment-id'
+
+/** What a Safe write reads anew in each run: a whole list, or one payment with its id. */
+export type PolledPayment = 'list' | 'payment'
+
+/**
+ * Returns what a step pays from a source, or undefined if no other run would read the same payments. A list that is typed into the workflow
+ * counts too, because an upgrade can correct it. The winners of a draw do not, because another run would draw again.
+ */
+export function polledPaymentOf(content: Content, catalogue: Catalogue, node: string): PolledPayment | undefined {
+  const { ids } = accountOf(content, catalogue, node) ?? {}
+  const id = paymentIdOf(content, catalogue, node)
+  if (!ids || !id) return undefined
+  const upstream = stepsBehind(content, node, ids.input).map((step) => ({ ...step, brick: findBrick(catalogue, step.brick, step.version) }))
+  const isDrawn = upstream.some(({ brick, config }) => brick?.randomness?.beacon || brick?.randomness?.enablingSetting?.(config))
+  if (isDrawn) return undefined
+  const sources = upstream.filter(({ brick }) => brick?.kind === 'observe')
+  if (ids.field === undefined) return id.main.origin === 'field' && sources.some((step) => step.id === id.main.node) ? 'payment' : undefined
+  return sources.length > 0 || id.sources.every(({ origin }) => origin === 'constant') ? 'list' : undefined
+}
+
+/** Returns the steps whose values reach one input of a step. */
+function stepsBehind({ plan }: Content, node: string, input: string) {
+  const inputsOf = (id: string | undefined) => plan.steps.find((step) => step.id === id)?.inputs ?? {}
+  const reached = new Set([inputsOf(node)[input]?.node])
+  for (const id of reached) for (const [name, from] of Object.entries(inputsOf(id))) if (name !== 'run') reached.add(from.node)
+  return plan.steps.filter(({ id }) => reached.has(id))
+}
