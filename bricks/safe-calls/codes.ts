@@ -67,8 +67,9 @@ export const codes: Record<string, CodeEntry> = {
   payment_may_be_skipped: {
     title: 'Different payments can get the same id',
     cause:
-      'The id is fixed, is shared by the events of a block, or comes from state such as a Counter, which goes back after a restore or a reset. The Safe pays each id once, and skips the later payments.',
-    remedy: 'Wire a field that names the work, such as an order number, to the input Id. A fixed id is right only for a single payment.',
+      'The id is fixed, is shared by the events of a block, is only the recipient of a scheduled list’s row, or comes from state such as a Counter, which goes back after a restore or a reset. The Safe pays each id once, and skips the later payments.',
+    remedy:
+      'Wire a field that names the work, such as an order number, to the input Id. A fixed id is right only for a single payment. Pay a list without ids in rounds.',
   },
   not_a_list: {
     title: 'The input is not a list',

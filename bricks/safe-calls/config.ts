@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { evmAddressSetting, evmChainSetting } from '../kit'
 import { LOCAL_CHAIN } from '../kit/chains/chain-id'
 import { MAX_DECIMALS } from '../kit/numbers/amounts'
-import { confirmedListSchema } from '../kit/pay-list/schema'
+import { confirmedListSchema, ROUND_NAMERS } from '../kit/pay-list/schema'
 
 /** The most calls in one report. */
 export const MAX_CALLS = 50
@@ -144,7 +144,7 @@ export type SafeCallsV2Config = z.output<typeof safeCallsV2Config>
 /** The settings that version 3 adds for rounds. */
 export const roundSettings = z.object({
   rounds: z
-    .enum(['none', 'form', 'column'])
+    .enum(ROUND_NAMERS)
     .default('none')
     .meta({
       title: 'Rounds',

@@ -3,7 +3,7 @@ import { payRowChecker } from '../kit/pay-list/check-rows'
 import { findOutdated } from '../kit/pay-list/reads'
 import type { ListColumns, PayList } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
-import type { SafeCallsV2Config } from './config'
+import type { RoundSettings, SafeCallsV2Config } from './config'
 import { maxItemsOf } from './gas'
 import { LIST_PORT, readableCalls, valuesTakenBy } from './listed-calls'
 import { roundSourceOf } from './rounds'
@@ -28,17 +28,18 @@ const rowArguments = (config: SafeCallsV2Config) =>
   )
 
 /** Describes how the settings read a row. */
-export function payListOf(config: SafeCallsV2Config): PayList {
+export function payListOf(config: SafeCallsV2Config & RoundSettings): PayList {
   const { chain, confirmedList, caseSensitiveIds, optionalFields = [] } = config
   const all = rowArguments(config)
   const id = readItemField(config.idField)
   const amounts = all.flatMap(({ field, token, decimals }) => (decimals === undefined ? [] : { field, token, decimals }))
   const fields = all.flatMap(({ field, decimals }) => (decimals === undefined ? field : []))
-  const roundField = roundSourceOf(config)?.field
+  const { field: roundField, input: roundPort } = roundSourceOf(config) ?? {}
   return {
     port: LIST_PORT,
     reads: { chain, id, fields: roundField ? [...fields, roundField] : fields, amounts },
     columns: { id, recipient: all.find(({ isAddress }) => isAddress)?.field, amount: amounts[0]?.field },
+    ...(config.rounds && { rounds: { namedBy: config.rounds, field: roundField, port: roundPort } }),
     confirmed: confirmedList && caseSensitiveIds ? { ...confirmedList, idCase: 'mixed' } : confirmedList,
     optionalFields,
     rowsPerReport: maxItemsOf(config),

@@ -18,6 +18,7 @@ import { layoutOf } from './layout'
 import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
 import { checkPayday } from './payday'
 import { resultsOf } from './results'
+import { roundSourceOf, warnOfRecipientIds } from './rounds'
 
 const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
 
@@ -32,6 +33,7 @@ export const singleReport: SettleSpec<SafeCallsConfig> = {
   layout: layoutOf,
   results: resultsOf,
   warnOfId,
+  warnOfPolledIds: warnOfRecipientIds,
   checkFilters,
   decimals: (config) =>
     Object.fromEntries(
@@ -101,7 +103,7 @@ export const shared = defineBrick({
       { label: 'Chain', value: chainName(config.chain) },
       { label: 'Job', value: config.job.trim() || 'not set' },
       config.forEach
-        ? { label: 'Once per', value: config.idField.trim() || 'not set' }
+        ? { label: 'Once per', value: `${config.idField.trim() || 'not set'}${roundSourceOf(config) ? ' and round' : ''}` }
         : { label: 'Calls', value: `${config.calls.length}` },
     ],
     autoWireHints: { first: 'summary' },

@@ -2,9 +2,10 @@ import * as z from 'zod'
 import { defineBrick } from '../kit'
 import { MAX_SIGNATURE_LENGTH, withShapes } from '../kit/abi/argument-ports'
 import { callsSetting, roundSettings, safeCallsV2Config } from './config'
+import { columnSettings } from './confirmed-list'
 import { checkFixedValues, MAX_ARGUMENT_LENGTH, withStoredTexts } from './fixed-values'
 import { inputsOf, wiredArguments } from './listed-calls'
-import { checkRounds, roundCodes, roundInputs } from './rounds'
+import { checkRounds, roundCodes, roundInputs, settingsOfRounds } from './rounds'
 import v1 from './v1'
 import v2 from './v2'
 
@@ -34,6 +35,10 @@ export default defineBrick({
   config,
   settingConditions: { ...v2.settingConditions, rounds: { forEach: ['true'] }, roundField: { forEach: ['true'], rounds: ['column'] } },
   codes: { ...v2.codes, ...roundCodes },
+  data: {
+    ...v2.data,
+    columnSettings: (settings, columns, rounds) => [...columnSettings(settings, columns), ...settingsOfRounds(settings, rounds)],
+  },
   inputs: (settings) =>
     withShapes(
       { ...inputsOf(settings), ...roundInputs(settings) },

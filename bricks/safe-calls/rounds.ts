@@ -1,10 +1,12 @@
 import { type CodeEntry, type ConfigIssue, decimalLiteral, Fault, type InputPort, truncate } from '../kit'
 import type { AccountRow, RoundSource } from '../kit/definition/account'
 import { originalOf } from '../kit/pay-list/cells'
+import type { ListRounds } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
 import { canonicalRound } from '../kit/safe/round-id'
+import { lowerCase } from '../kit/standards/unicode/mappings'
 import type { RoundSettings, SafeCallsConfig } from './config'
-import { wiredArguments } from './listed-calls'
+import { readableCalls, wiredArguments } from './listed-calls'
 import { fieldOf, inputAt, type Scope, type Typed } from './values'
 
 export const ROUND_PORT = 'round'
@@ -67,6 +69,32 @@ function refuseTogether(id: string, same: readonly AccountRow[]): Pick<AccountRo
       message: `Item “${truncate(id, 110)}”: It is listed ${same.length} times in this round (items ${positions}), and a round pays it once.`,
       remedy: 'Add up the amounts in one row, or delete the copy. If one of them is already paid, pay the rest in another round.',
     },
+  }
+}
+
+/** Returns the settings that must change to pay in these rounds. */
+export function settingsOfRounds(config: Config, rounds: ListRounds | undefined): { path: string[]; value: string }[] {
+  if (!rounds) return []
+  const { namedBy, field } = rounds
+  const changes: { path: string[]; value: string }[] = namedBy === config.rounds ? [] : [{ path: ['rounds'], value: namedBy }]
+  if (field !== undefined) changes.push({ path: ['roundField'], value: readItemField(field) === field ? field : `item.${field}` })
+  return changes
+}
+
+/** Warns of a list whose only id is an address that its calls go to. */
+export function warnOfRecipientIds(config: Config): { code: string; path: string; message: string } | undefined {
+  if (!config.forEach || roundSourceOf(config)) return undefined
+  // CSV finds a column in any case.
+  const idField = lowerCase(readItemField(config.idField))
+  const isRecipient = readableCalls(config)
+    .flatMap(({ args }) => args)
+    .some(({ shape, source }) => shape.kind === 'address' && source.from === 'item' && lowerCase(source.field) === idField)
+  if (!isRecipient) return undefined
+  const step = config.rounds ? 'set' : 'upgrade Safe calls to version 3, and set'
+  return {
+    code: 'payment_may_be_skipped',
+    path: config.rounds ? 'rounds' : 'idField',
+    message: `Each address is paid only once, ever, because the recipient is this list’s only id. Later runs skip it, even in another month. To pay the same addresses again, ${step} “Rounds”: you name each round in a Form, or a column of the list names it.`,
   }
 }
 

@@ -124,6 +124,10 @@ export interface ListChoices extends Pick<SourceChoices, 'delimiter' | 'headerRo
   id?: string | undefined
   recipient?: string | undefined
   amount?: string | undefined
+  /** Who names the rounds of a list that pays the same addresses again. With `form`, the workflow’s trigger becomes a Form. */
+  rounds?: 'none' | 'form' | 'column' | undefined
+  /** The column that names each row’s round. */
+  roundField?: string | undefined
   /** The codes and signs of which one unit is paid as one token, such as `['USD']`. With none, no row may name a currency. */
   currency?: string[] | undefined
   /** The column with each row’s currency, or empty text for none. */

@@ -1,5 +1,5 @@
 import type { FilterField } from '../pay-list/filters'
-import type { ListColumns, PayList } from '../pay-list/schema'
+import type { ListColumns, ListRounds, PayList } from '../pay-list/schema'
 import type { Value } from '../types/values'
 import type { AccountRow, ValueOrigin } from './account'
 import type { ItemFilter, ItemUse, PaymentFacts } from './execute'
@@ -48,8 +48,8 @@ export interface DataTraits<Config> {
   readsClock?(config: Config): boolean
   /** For bricks that pay the rows of a list, and have the setting `confirmedList`: how they read a row. */
   payList?(config: Config): PayList | undefined
-  /** For such a brick: the settings that make it read these columns. */
-  columnSettings?(config: Config, columns: ListColumns): { path: (string | number)[]; value: string }[]
+  /** For such a brick: the settings that make it read these columns, and pay in these rounds. */
+  columnSettings?(config: Config, columns: ListColumns, rounds?: ListRounds): { path: (string | number)[]; value: string }[]
   /** For such a brick: what it makes of these rows, without its other inputs. @throws {Fault} */
   previewRows?(config: Config, rows: Value[], filterFields?: readonly FilterField[]): AccountRow[]
   /** For bricks that parse a file: its rows, as the brick that pays them would get them. @throws {Fault} */

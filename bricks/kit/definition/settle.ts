@@ -73,6 +73,8 @@ export interface SettleSpec<Config> {
   listedKeys?(context: Pick<SettleContext<Config>, 'config' | 'inputs' | 'inputTypes'>): (`0x${string}` | undefined)[]
   /** For such a brick: the warning for an id with this source, if any. Without a source, the one for a message that is paid without an id. */
   warnOfId?(source: IdSource | undefined): { code: string; message: string } | undefined
+  /** For such a brick: the warning for a list that is read again and again, if its ids cannot tell later payments from earlier ones. */
+  warnOfPolledIds?(config: Config): { code: string; path: string; message: string } | undefined
   /** For such a brick: the warnings about the filters among the valid bricks `before` it. */
   checkFilters?(payer: RowStep, before: readonly RowStep[]): FilterWarning[]
   /** If a payment is owed at each scheduled time: the unwired input that receives that time, in ISO 8601, as the payment’s id. */

@@ -3,11 +3,11 @@ import { quoteList } from '../documents/quote-list'
 import type { ConfirmedList } from './schema'
 
 /** Says in sentences what a run pays from a confirmed list, and which rows it refuses. */
-export function describeConfirmedList(confirmed: ConfirmedList): string[] {
+export function describeConfirmedList(confirmed: ConfirmedList, isInRounds = false): string[] {
   const { id, fields, amounts, currency, currencyField, ignoredFields, decimalMark, idCase } = confirmed
   const hasAmounts = amounts.length > 0
   return [
-    `Pays each ${id ? `“${id}”` : 'item'} once${fields.some(Boolean) ? `, and reads ${quoteList(fields.filter(Boolean))}` : ''}.`,
+    `Pays each ${id ? `“${id}”` : 'item'} once${isInRounds ? ' in each round' : ''}${fields.some(Boolean) ? `, and reads ${quoteList(fields.filter(Boolean))}` : ''}.`,
     ...amounts.map(
       ({ field, token, decimals }) =>
         `“${field}” is in whole ${token === zeroAddress ? 'coins' : `units of ${token}`}, with ${decimals} decimals.`,

@@ -1,8 +1,10 @@
-import type { PayList } from './schema'
+import type { ListRounds, PayList } from './schema'
 
 /** Returns every field that is read from a row. */
 export const fieldsRead = ({ id, fields, amounts }: PayList['reads']): string[] =>
   [...new Set([id, ...fields, ...amounts.map((amount) => amount.field)])].filter((name) => name !== '')
+
+export const isInRounds = (rounds: ListRounds | undefined): boolean => rounds !== undefined && rounds.namedBy !== 'none'
 
 /** Says what has changed in the settings since the list was confirmed, as in “the token has changed”. */
 export function findOutdated({ reads, confirmed }: PayList): string | undefined {

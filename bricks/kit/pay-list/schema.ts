@@ -42,12 +42,24 @@ export type ConfirmedList = z.output<typeof confirmedListSchema>
 /** The fields of a row that a person picks. A recipient or amount that does not come from the row has none. */
 export type ListColumns = Partial<Record<'id' | 'recipient' | 'amount', string | undefined>>
 
+/** Who names the rounds in which a list is paid. With `none`, each id is paid only once. */
+export const ROUND_NAMERS = ['none', 'form', 'column'] as const
+
+/** How a list is paid in rounds. `field` is the column that names them, and `port` the input that a Form must feed. */
+export interface ListRounds {
+  namedBy: (typeof ROUND_NAMERS)[number]
+  field?: string | undefined
+  port?: string | undefined
+}
+
 /** How a brick’s settings read the rows of a pay list. An empty field is the row itself. */
 export interface PayList {
   /** The input at which the list arrives. */
   port: string
   reads: Pick<ConfirmedList, 'chain' | 'id' | 'fields' | 'amounts'>
   columns: ListColumns
+  /** Absent if the brick’s version has no rounds. */
+  rounds?: ListRounds
   confirmed: ConfirmedList | undefined
   /** The fields of filters that good rows may lack. */
   optionalFields: readonly string[]

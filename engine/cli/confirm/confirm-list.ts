@@ -1,5 +1,5 @@
 import { describeConfirmedList } from '../../../bricks/kit/pay-list/describe'
-import { findOutdated } from '../../../bricks/kit/pay-list/reads'
+import { findOutdated, isInRounds } from '../../../bricks/kit/pay-list/reads'
 import type { Graph } from '../../workflow/graph/graph'
 import { findLists, findReader, type ListProposal, sourcesIn } from '../../workflow/source'
 import { UsageError } from '../command'
@@ -49,7 +49,7 @@ export async function confirmListInWorkflow(
 
 /** Prints a list’s first rows, all that are refused, and what is still open. */
 export function printList({ name, proposal, departure }: ListReview): void {
-  const { format, rows, confirmed, questions, doubts, fault } = proposal
+  const { format, rows, rounds, confirmed, questions, doubts, fault } = proposal
   const isOpen = questions.length > 0
   console.log(oneLine(format ? `${name} (${format.toUpperCase()})` : name))
   const lineOf = ({ id = '', recipient = '', written = '', amount = '', refusal }: ListProposal['rows'][number]) => [
@@ -62,7 +62,7 @@ export function printList({ name, proposal, departure }: ListReview): void {
   printTable(rows.slice(0, MAX_PRINTED_ROWS).map(lineOf))
   if (rows.length > MAX_PRINTED_ROWS) console.log(`  … and ${rows.length - MAX_PRINTED_ROWS} more`)
   printSection('Changed since it was confirmed', departure ? [departure.message] : [])
-  printSection('Reading', confirmed && !isOpen ? describeConfirmedList(confirmed) : [])
+  printSection('Reading', confirmed && !isOpen ? describeConfirmedList(confirmed, isInRounds(rounds)) : [])
   printSection('Refused rows', isOpen ? [] : rows.flatMap(({ refusal }) => refusal ?? []))
   printSection('Doubts', doubts)
   printSection('Cannot be confirmed', fault ? [fault.message, fault.remedy] : [])

@@ -10,6 +10,8 @@ export const LIST_OPTIONS = {
   id: text,
   recipient: text,
   amount: text,
+  rounds: text,
+  'round-field': text,
   'id-case': text,
   currency: text,
   'no-currency': flag,

@@ -6,9 +6,9 @@ import type { Graph } from '../../workflow/graph/graph'
 import { confirmList, type ListChoices, type ListInGraph, proposeList, READERS, withRoomFor } from '../../workflow/source'
 import { type FetchedResponse, fetchForReader, fetchOutput, type Network } from './fetch-response'
 
-/** Loads a workflow’s bricks, and the readers that a pay list may need. */
+/** Loads a workflow’s bricks, and the readers and the Form that a pay list may need. */
 export const loadListBricks = (graph: Graph): Promise<Catalogue> =>
-  loadCatalogue([...bricksNeeded(graph).map(({ brick }) => brick), READERS.csv.brick, READERS.json.brick])
+  loadCatalogue([...bricksNeeded(graph).map(({ brick }) => brick), READERS.csv.brick, READERS.json.brick, 'form'])
 
 /** Returns the response that has a workflow’s pay list. @throws {Fault} */
 export async function fetchList(graph: Graph, { node, reader, origin }: ListInGraph, network: Network): Promise<FetchedResponse> {

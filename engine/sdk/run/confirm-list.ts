@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { Fault, type FaultData } from '../../../bricks/kit'
 import { describeConfirmedList } from '../../../bricks/kit/pay-list/describe'
+import { isInRounds } from '../../../bricks/kit/pay-list/reads'
 import { fetchList, loadListBricks, reviewList } from '../../cli/confirm/review-list'
 import { findLists, listChoicesSchema } from '../../workflow/source'
 import type { WorkflowSource } from '../graph'
@@ -35,6 +36,6 @@ export async function confirmPayList(
   const { proposal, edited } = reviewList(graph, found, catalogue, text, choices)
   const { confirmed, rows, questions, doubts, fault } = proposal
   if (!edited || !confirmed) return { ok: false, questions, ...(fault && reasonOf(fault)) }
-  const summary = [...describeConfirmedList(confirmed), ...edited.notes]
+  const summary = [...describeConfirmedList(confirmed, isInRounds(proposal.rounds)), ...edited.notes]
   return { ok: true, workflow: edited.graph, settings: { confirmedList: confirmed }, payments: rows, summary, doubts }
 }

@@ -77,7 +77,7 @@ function Questions({ template, loaded, blockedReason, onClose }: QuestionsProps)
   const open = useOpenGraph()
   const [hasBricks, setHasBricks] = useState(false)
   useEffect(
-    () => withBricks(store, [READERS.csv.brick, ...template.nodes.map(({ brick }) => brick)], () => setHasBricks(true)),
+    () => withBricks(store, [READERS.csv.brick, 'form', ...template.nodes.map(({ brick }) => brick)], () => setHasBricks(true)),
     [store, template],
   )
   const [safe] = useState(() => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0)

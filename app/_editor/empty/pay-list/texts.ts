@@ -1,7 +1,7 @@
 /** The guide’s answer “Pay a list”. */
 export const payGuideTexts = {
   title: 'Pay a list',
-  text: 'Enter the URL of a JSON or CSV list. The workflow reads it every hour, and pays each id once.',
+  text: 'Enter the URL of a JSON or CSV list. The workflow reads it every hour, and pays each id once. A list without ids is paid in rounds.',
   job: 'Payouts',
   demo: 'Use the demo list',
   failed: 'The guide could not be loaded',

@@ -17,6 +17,7 @@ export const READER_BRICKS: readonly string[] = ['json-select', 'csv', 'xml']
 export function SourceWidget(props: WidgetProps) {
   const { value, onChange, onConfirmSource } = props
   const isList = props.field.name === 'confirmedList'
+  const { rounds = 'none' } = props.node.config
   if (value === undefined)
     return (
       <WidgetFrame props={{ ...props, action: undefined }} help={isList ? undefined : texts.unconfirmed} group>
@@ -26,7 +27,7 @@ export function SourceWidget(props: WidgetProps) {
   return (
     <WidgetFrame props={{ ...props, action: undefined }} group>
       <div className="rounded-2 border border-line bg-field px-2.5 py-2">
-        <ConfirmedSentences setting={value} />
+        <ConfirmedSentences setting={value} isInRounds={rounds !== 'none'} />
         <div className="mt-2 flex flex-wrap gap-1.5">
           {onConfirmSource && <OpenButton onOpen={onConfirmSource} label={texts.change} variant="secondary" />}
           <Button size="sm" variant="ghost" onClick={() => onChange(undefined)}>

@@ -25,7 +25,7 @@ export function ListOverlay({ found }: { found: ListInGraph }) {
   const graph = useEditor((state) => state.history.present)
   const dry = useEditor((state) => state.dry)
   const [hasReaders, setHasReaders] = useState(false)
-  useEffect(() => withBricks(store, [READERS.csv.brick, READERS.json.brick], () => setHasReaders(true)), [store])
+  useEffect(() => withBricks(store, [READERS.csv.brick, READERS.json.brick, 'form'], () => setHasReaders(true)), [store])
   const { reader } = found
   const request = reader?.fetch && requestOf(graph, reader)
   const response = useMemo(() => (request ? undefined : lastListOf(graph, found, dry)), [request, graph, found, dry])

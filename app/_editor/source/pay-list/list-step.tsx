@@ -2,6 +2,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { useAnswer } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
+import { isInRounds } from '@/bricks/kit/pay-list/reads'
 import type { Catalogue } from '@/engine/core'
 import { type ListChoices, type ListInGraph, type ListProposal, proposeList } from '@/engine/workflow/source'
 import { ConfirmedSentences } from '../confirmed-sentences'
@@ -62,7 +63,7 @@ export function ListStep({ text, found, catalogue, blockedReason, askAbout, onCo
           )}
           {result && (
             <Notice tone="info">
-              <ConfirmedSentences setting={confirmed} />
+              <ConfirmedSentences setting={confirmed} isInRounds={isInRounds(proposal.rounds)} />
             </Notice>
           )}
           {doubts.map((doubt) => (
@@ -70,6 +71,7 @@ export function ListStep({ text, found, catalogue, blockedReason, askAbout, onCo
               {doubt}
             </Notice>
           ))}
+          <RoundSettings proposal={proposal} choose={choose} />
           {more?.fields}
           <ListSettings proposal={proposal} found={found} choices={choices} choose={choose} />
         </div>
@@ -166,6 +168,28 @@ function ListSettings({
         </>
       )}
     </div>
+  )
+}
+
+/** Offers rounds for a list that has them, or that has no id but its recipient. */
+function RoundSettings({ proposal, choose }: { proposal: ListProposal; choose: (change: ListChoices) => void }) {
+  const { rounds, columns, fields } = proposal
+  const isRecipientId = columns.id !== undefined && columns.id === columns.recipient
+  if (!rounds || !(isRecipientId || isInRounds(rounds))) return null
+  return (
+    <>
+      <Choice label={texts.rounds} value={rounds.namedBy} names={texts.roundNamers} onChange={(namedBy) => choose({ rounds: namedBy })} />
+      {rounds.namedBy === 'form' && <p className="text-ink-2 text-xs">{texts.formHelp}</p>}
+      {rounds.field !== undefined && (
+        <FieldChoice
+          label={texts.roundField}
+          value={rounds.field}
+          fields={fields.filter((field) => !Object.values(columns).includes(field))}
+          empty={texts.none}
+          onChange={(roundField) => choose({ roundField })}
+        />
+      )}
+    </>
   )
 }
 

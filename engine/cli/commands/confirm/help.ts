@@ -59,6 +59,7 @@ An address may be a token, a pool of Uniswap v3’s kind, a Curve stable pool, a
 
 If Safe calls pays a list in the WORKFLOW, the command shows what each row would pay, and confirms the list for that brick’s token. Its CHOICES are:
 --id COLUMN  --recipient COLUMN  --amount COLUMN  --list PATH (in a JSON response)
+--rounds form (no ids: you name each round, and the trigger becomes a Form)  --round-field COLUMN (a column names it)  --rounds none
 --currency USD (what the token is in; separate several spellings with commas)  --currency-field COLUMN
 --id-case lower|upper|mixed  --no-line-break (the file never ends with one)  --decimal-mark  --delimiter  --header-row
 

@@ -37,7 +37,11 @@ export function checkAccounts(nodes: readonly ResolvedNode[], invalid: ReadonlyS
     )
       return refuse('target_forbidden', `${SAFE_CALLS_ADDRESS} is the Safe module, so it cannot be the Safe, a contract or a recipient.`)
     const needsId = !account.ids && account.allowances.length > 0
-    return [...checkId(write, account, nodes), ...(needsId ? checkRepeats(write, nodes, invalid) : [])]
+    return [
+      ...checkId(write, account, nodes),
+      ...checkPolledIds(write, nodes, invalid),
+      ...(needsId ? checkRepeats(write, nodes, invalid) : []),
+    ]
   })
 }
 
@@ -68,13 +72,25 @@ function checkId(write: ResolvedNode, { ids, allowances }: SettleAccount, nodes:
   return warning ? [{ severity: 'warning', node: write.node.id, ...(ids && { port: ids.input }), ...warning }] : []
 }
 
+/** Finds a trigger that brings no work of its own, as a due time or a block does not. Each of its runs finds the same payments due. */
+function findPollingTrigger(nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>) {
+  const trigger = nodes.find(({ brick, node }) => brick.kind === 'trigger' && !invalid.has(node.id))
+  const config = trigger?.config
+  if (!config) return undefined
+  const isScheduled = (trigger.brick.trigger?.next(config, 0) ?? null) !== null
+  return isScheduled || trigger.brick.trigger?.watch?.(config).kind === 'block' ? { trigger, config, isScheduled } : undefined
+}
+
+function checkPolledIds({ node, brick, config }: ResolvedNode, nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
+  const warning = config && brick.settle?.warnOfPolledIds?.(config)
+  return warning && findPollingTrigger(nodes, invalid) ? [{ severity: 'warning', node: node.id, ...warning }] : []
+}
+
 /** A scheduled payment without an id is signed again by each run while it fails, and anyone can deliver all those reports later. */
 function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], invalid: ReadonlySet<string>): Diagnostic[] {
-  const trigger = nodes.find(({ brick, node }) => brick.kind === 'trigger' && !invalid.has(node.id))
-  if (!trigger?.config) return []
-  const isScheduled = (trigger.brick.trigger?.next(trigger.config, 0) ?? null) !== null
-  // A block, like a due time, brings no work of its own, so each run finds the same payment due.
-  if (!isScheduled && trigger.brick.trigger?.watch?.(trigger.config).kind !== 'block') return []
+  const polling = findPollingTrigger(nodes, invalid)
+  if (!polling) return []
+  const { trigger, config, isScheduled } = polling
   const before = nodesBefore(write, nodes)
   if (before.some((one) => one.brick.state?.preventsRepeats || writesOnlyOnce(one))) return []
   const issue = { code: 'payment_may_repeat', node: write.node.id }
@@ -86,7 +102,7 @@ function checkRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[], inval
     const fix = performOnceFix(write, read, nodes)
     return [{ severity: 'error', ...issue, message, ...(fix && { fix }) }]
   }
-  if (isScheduled && shortestRunIntervalMs(trigger.brick, trigger.config, OVERLAP_MS) !== undefined) return []
+  if (isScheduled && shortestRunIntervalMs(trigger.brick, config, OVERLAP_MS) !== undefined) return []
   const message = `This payment has no id, and runs ${isScheduled ? 'are' : 'may be'} less than an hour apart. While the Safe lacks its grant or funds, the payments pile up, and anyone can deliver all of them later. Wire an id, or run less often.`
   return [{ severity: 'warning', ...issue, message }]
 }

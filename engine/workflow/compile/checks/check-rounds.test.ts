@@ -56,6 +56,21 @@ it.each([
   expect(errorsOf(wires, settings)).toEqual(['round_source_invalid'])
 })
 
+it.each([
+  [1, direct('cron'), {}, true],
+  [2, direct('cron'), {}, true],
+  [3, direct('cron'), {}, true],
+  [3, direct('cron'), { idField: 'item.Address' }, true],
+  [3, direct('cron'), { idField: 'item', calls: [{ ...calls[0], to: '{{item}}', amount: '1' }] }, true],
+  [3, direct('cron'), { idField: 'invoice' }, false],
+  [3, direct('cron'), COLUMN, false],
+  [3, direct('form'), {}, false],
+])('version %i, %s, %j: warns that each address is paid only once: %s', (version, wires, settings, expected) => {
+  const { compiled, diagnostics } = compileWires(wires, settings, version)
+  expect(compiled).toBeDefined()
+  expect(diagnostics.some(({ code }) => code === 'payment_may_be_skipped')).toBe(expected)
+})
+
 it('warns of an upgrade that gives paid rows new ids', () => {
   function versionOf(settings: object, wires = direct('form')) {
     const { compiled } = compileWires(wires, settings)

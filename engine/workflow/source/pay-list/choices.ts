@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { confirmedListSchema, ID_CASES } from '../../../../bricks/kit/pay-list/schema'
+import { confirmedListSchema, ID_CASES, ROUND_NAMERS } from '../../../../bricks/kit/pay-list/schema'
 import { sourceChoicesSchema } from '../choices'
 
 const field = z.string().max(200).optional()
@@ -15,6 +15,9 @@ export const listChoicesSchema = z.strictObject({
   id: field,
   recipient: field,
   amount: field,
+  /** Who names the rounds of a list that pays the same ids again. The id is then the recipient, unless another is chosen. */
+  rounds: z.enum(ROUND_NAMERS).optional(),
+  roundField: field,
   currency: confirmedListSchema.shape.currency.optional(),
   /** Empty text says that no field describes the amount’s currency. */
   currencyField: field,

@@ -3,7 +3,7 @@ import { cellOf, fieldsIn, ROW_NOTES, writtenCell } from '../../../../bricks/kit
 import { payRowChecker } from '../../../../bricks/kit/pay-list/check-rows'
 import type { FilterField } from '../../../../bricks/kit/pay-list/filters'
 import { fieldsRead } from '../../../../bricks/kit/pay-list/reads'
-import type { ConfirmedList, ListColumns } from '../../../../bricks/kit/pay-list/schema'
+import type { ConfirmedList, ListColumns, ListRounds } from '../../../../bricks/kit/pay-list/schema'
 import { type Catalogue, newestBrick } from '../../compile/catalogue'
 import { filterFieldsOf } from '../../compile/pay-list/filter-fields'
 import type { Graph, GraphNode } from '../../graph/graph'
@@ -16,6 +16,8 @@ import { type ListInGraph, type Payer, payerOf } from './find-list'
 import { hasFilter, type OpenList, openList } from './open-list'
 import { proposeColumns } from './propose-columns'
 import { proposeCurrency, proposeFormat, proposeIdCase } from './propose-notation'
+import { chooseRounds, doubtsAboutRounds, proposeRoundField } from './propose-rounds'
+import { wireRound } from './wire-round'
 
 const MAX_FIRST_ROWS = 20
 
@@ -32,6 +34,8 @@ export interface ListProposal {
   /** The cells of the first rows as they were written, in the order of `fields`. */
   firstRows: string[][]
   columns: ListColumns
+  /** Absent if the paying brick has no rounds. */
+  rounds?: ListRounds | undefined
   confirmed?: ConfirmedList
   rows: ListRow[]
   questions: ListQuestion[]
@@ -80,9 +84,22 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
   const names = [...new Set(plain.flatMap((row) => fieldsIn(row)))].slice(0, 200)
   proposal.fields = names.length > 0 ? names : ['']
   proposal.firstRows = plain.slice(0, MAX_FIRST_ROWS).map((row) => proposal.fields.map((field) => writtenCell(row, field) ?? ''))
-  const picked = proposeColumns(plain, proposal.fields, found.list.columns, choices)
+  const namedBy = chooseRounds(found.list, choices)
+  proposal.rounds = namedBy && { namedBy }
+  const picked = proposeColumns(plain, proposal.fields, found.list.columns, choices, namedBy)
   proposal.columns = picked.columns
   if (questions.push(...picked.questions) > 0) return
+  if (namedBy === 'column') {
+    const field = proposeRoundField(plain, proposal.fields, picked.columns, {
+      chosen: choices.roundField,
+      current: found.list.rounds?.field,
+    })
+    if (typeof field !== 'string') {
+      questions.push(field)
+      return
+    }
+    proposal.rounds = { namedBy, field }
+  }
 
   const edit = (payer: Payer, settings: { path: (string | number)[]; value: GraphNode['config'][string] }[]): Payer => {
     const edited = payerOf(
@@ -92,7 +109,7 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
     if (edited) return edited
     throw cannotConfirm('The name of a column is too long.', 'Rename the column in the list.')
   }
-  const payer = edit(found, found.brick.data?.columnSettings?.(found.config, picked.columns) ?? [])
+  const payer = edit(found, found.brick.data?.columnSettings?.(found.config, picked.columns, proposal.rounds) ?? [])
   const { reads, confirmed: earlier } = payer.list
   const all = opened.read(fieldsRead(reads), () => {})
   const rows = opened.select(all)
@@ -110,7 +127,7 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
   proposal.rows = previewRows(rows, final, filterFields)
   if (found.list.reads.id !== '' && found.list.reads.id !== reads.id)
     doubts.push(`The id was “${found.list.reads.id}”. If this job has paid a row under another id, it pays that row again.`)
-  if (reads.id === picked.columns.recipient) doubts.push('The recipient is the id, so this job pays each address only once, ever.')
+  doubts.push(...doubtsAboutRounds(found.list, final.list))
   if (questions.length > 0) return
   if (proposal.rows.every(({ refusal }) => refusal)) {
     const first = final.brick.data?.previewRows?.(final.config, rows, filterFields)[0]?.refusal
@@ -160,7 +177,7 @@ function previewRows(rows: Json[], { brick, config, list }: Payer, filterFields:
 /** Stores a confirmation in the paying brick, and fits its reader to the response. The HTTP fetch takes `request`, unless that is empty. */
 export function confirmList(
   graph: Graph,
-  { reader }: ListInGraph,
+  { reader, list }: ListInGraph,
   catalogue: Catalogue,
   result: NonNullable<ListProposal['result']>,
   request: GraphNode['config'] = {},
@@ -174,5 +191,5 @@ export function confirmList(
   const edited = reader
     ? replaceReader(paid, reader, { format, request }, settings, (id) => newestBrick(catalogue, id)?.version ?? 1)
     : paid
-  return { graph: syncParameters(before, edited), notes }
+  return { graph: wireRound(syncParameters(before, edited), list, result.node, catalogue, notes), notes }
 }
