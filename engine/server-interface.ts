@@ -27,6 +27,7 @@ import type { SafeguardCases } from './runtime/health/safeguard-cases'
 import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import type { JobDeployment } from './runtime/runs/safe/read-safe'
+import type { SafeShortfall } from './runtime/runs/safe/read-shortfall'
 import type { SignedCalls } from './runtime/runs/safe/signed-calls'
 import type { Push } from './runtime/tx-monitor/push-transaction'
 import type { ActResult } from './runtime/use-cases/act'
@@ -125,6 +126,8 @@ export interface Engine
   resendReports(owner: Hex, id: Hex): Promise<void>
   /** Describes what a deployment would call next, by a dry run from its stored state. */
   previewNextCalls(request: PreviewRequest): Promise<string[]>
+  /** Returns what each Safe lacks in which a deployment’s open items wait for funds. */
+  shortfalls(id: Hex): Promise<SafeShortfall[]>
   /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */
   dismissOpenItems(owner: Hex, id: Hex, selection: OpenItemSelection): Promise<number>
   /** Returns what a `release` act needs. @throws {Fault} `operators_not_ready` if the nodes are too old for one. */

@@ -38,6 +38,7 @@ import { findBlockingNonces } from './runtime/relayer/blocking-nonces'
 import { planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import { readJobFacts } from './runtime/runs/safe/read-safe'
+import { readShortfalls } from './runtime/runs/safe/read-shortfall'
 import { replaySignedCalls } from './runtime/runs/safe/signed-calls'
 import { requestPush } from './runtime/tx-monitor/push-transaction'
 import { act } from './runtime/use-cases/act'
@@ -200,6 +201,7 @@ export function openEngine(settings: EngineSettings, { clock = systemClock, run,
     resendReports: (owner, id) => resendReports(cases, owner, id),
     planRelease: (id) => planRelease(cases, id),
     previewNextCalls: (request) => previewNextCalls(withVault, request),
+    shortfalls: (id) => readShortfalls(cases, id),
     dismissOpenItems: (owner, id, selection) => dismissOpenItems(withVault, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),

@@ -127,7 +127,8 @@ export interface Chain {
    * not support overrides causes `chain_refused`.
    */
   simulate(call: Omit<TriedCall, 'from'>, from?: Address, codes?: Readonly<Record<Address, Hex>>): Promise<SimulationResult>
-  balanceWei(account: Address): Promise<bigint>
+  /** Returns an account’s balance at a block, or else at the latest one. */
+  balanceWei(account: Address, at?: BlockRef): Promise<bigint>
   /** Returns the transaction count of `account`: mined transactions for `latest`, mined and pending ones for `pending`. */
   nonce(account: Address, tag: 'latest' | 'pending'): Promise<number>
   /**

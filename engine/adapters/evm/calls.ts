@@ -138,9 +138,9 @@ export function createCaller(
     }
   }
 
-  async function balanceWei(account: Address): Promise<bigint> {
+  async function balanceWei(account: Address, at?: BlockRef): Promise<bigint> {
     try {
-      return hexToBigInt(await rpc.request({ method: 'eth_getBalance', params: [account, 'latest'] }))
+      return hexToBigInt(await rpc.request({ method: 'eth_getBalance', params: [account, at ? { blockHash: at.hash } : 'latest'] }))
     } catch (error) {
       throw toChainFault(settings, error)
     }

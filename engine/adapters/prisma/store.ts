@@ -23,6 +23,7 @@ import { type ChainStore, createChainStore } from './stores/chain-store'
 import { type ChainTriggerStore, createChainTriggerStore } from './stores/chain-trigger-store'
 import { createDeploymentStore, type DeploymentStore } from './stores/deployment-store'
 import { createDispatchStore, type DispatchStore } from './stores/dispatch-store'
+import { createFundingStore, type FundingStore } from './stores/funding-store'
 import { createHealthStore, type HealthStore } from './stores/health-store'
 import { createHostLimitStore, type HostLimitStore } from './stores/host-limit-store'
 import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
@@ -64,6 +65,7 @@ export type * from './stores/budget-store'
 export type * from './stores/chain-store'
 export type * from './stores/chain-trigger-store'
 export type * from './stores/deployment-store'
+export type { UnpaidOfSafe } from './stores/funding-store'
 export type * from './stores/health-store'
 export type * from './stores/host-limit-store'
 export type * from './stores/monitor-store'
@@ -108,6 +110,7 @@ export interface Store
     ApproverKeyStore,
     PublicationStore,
     MonitorStore,
+    FundingStore,
     HealthStore,
     HostLimitStore,
     UsageStore,
@@ -206,6 +209,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createPublicationStore(db),
     ...createUsageStore(db),
     ...createSafeguardStore(db),
+    ...createFundingStore(db),
     ...createHealthStore(db),
     ...createHostLimitStore(sql),
     ...createNetworkStore(db),

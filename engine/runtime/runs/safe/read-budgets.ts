@@ -97,7 +97,7 @@ export async function readAssetSymbol(chain: Chain, { asset, decimals }: Pick<Ac
 
 /** Reads what a Safe holds of an asset, in base units. Returns undefined if a token does not say. @throws {Fault} */
 export async function readHolding(chain: Chain, safe: Hex, asset: Hex, at?: BlockRef): Promise<bigint | undefined> {
-  if (asset === zeroAddress) return chain.balanceWei(safe)
+  if (asset === zeroAddress) return chain.balanceWei(safe, at)
   const data = encodeFunctionData({ abi: erc20Abi, functionName: 'balanceOf', args: [safe] })
   const result = await chain.tryCall({ from: chain.relayer, to: asset, data }, at)
   return result.ok && size(result.data) === 32 ? hexToBigInt(result.data) : undefined

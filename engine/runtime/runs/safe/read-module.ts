@@ -17,7 +17,13 @@ const UNUSED: FinalRecord = { atS: 0, run: '0x', callsHash: '0x', isFinal: false
 /** One request for this many keys takes about 2,000,000 gas, and its response has 96 kB. */
 const KEYS_PER_CALL = 500
 
-async function readRecords(chain: ModuleReader, { safe, job }: Job, keys: readonly Hex[], at: BlockRef): Promise<Map<Hex, KeyRecord>> {
+/** Reads the records of those keys that are used as of a block. */
+export async function readRecords(
+  chain: ModuleReader,
+  { safe, job }: Job,
+  keys: readonly Hex[],
+  at: BlockRef,
+): Promise<Map<Hex, KeyRecord>> {
   const used = new Map<Hex, KeyRecord>()
   for (let start = 0; start < keys.length; start += KEYS_PER_CALL) {
     const part = keys.slice(start, start + KEYS_PER_CALL)
