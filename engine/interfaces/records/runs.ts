@@ -103,8 +103,8 @@ export interface NewOpenItem {
   canRetry?: boolean
   /** A later run that lists this key in `supersedes` closes the item. */
   key?: string
-  /** The code of what went wrong. */
-  cause?: string
+  /** The code of what went wrong. Items with the same cause share a finding and an alert. */
+  cause: string
   reason: string
   remedy: string
 }

@@ -2,10 +2,22 @@ import type { NewOpenItem, NewRun } from '../../interfaces'
 import { type Hex, runIdOf } from '../observe/witness'
 import { epochOf } from '../schedule/due'
 
+/** The cause of an open item whose failure has no code. */
+export const UNKNOWN_CAUSE = 'unknown'
+
 /** Builds the open item of a trigger that was accepted and not carried out. */
-export const triggerItem = ({ reason, remedy = '' }: { reason: string; remedy?: string }): NewOpenItem => ({
+export const triggerItem = ({
+  code,
+  reason,
+  remedy = '',
+}: {
+  code?: string | undefined
+  reason: string
+  remedy?: string
+}): NewOpenItem => ({
   kind: 'trigger',
   slot: -1,
+  cause: code ?? UNKNOWN_CAUSE,
   reason,
   remedy,
 })

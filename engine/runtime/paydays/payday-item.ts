@@ -39,7 +39,7 @@ export async function describeMissedPayday(
   const input = requireTrigger(triggerOf(bundle.content, deps.catalogue, deployment.id)).input(paydayMs)
   const start = { deployment: deployment.id, version: version.n, triggerKey, input, dueMs: paydayMs, atMs: deps.clock.nowMs() }
   return {
-    item: { ...triggerItem({ reason, remedy }), key: `${PAYDAY_ITEM_PREFIX}${paydayMs}`, canRetry: !obstacle },
+    item: { ...triggerItem({ code: 'payday_missed', reason, remedy }), key: `${PAYDAY_ITEM_PREFIX}${paydayMs}`, canRetry: !obstacle },
     holder: skippedRun(start, { code: 'payday_missed', reason: CAUSES[cause], remedy: 'See the deployment’s open items.' }),
   }
 }

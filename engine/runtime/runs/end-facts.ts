@@ -45,6 +45,8 @@ export async function loadEndFacts(
   const hasEffectSteps = content.plan.steps.some(({ kind }) => kind === 'effect')
   const mayHaveLostEffect = hasEffectSteps && (end === 'failed' || end === 'partly_settled')
   const effects = mayHaveLostEffect ? [...(change.effects ?? []), ...(await deps.store.effects(run.id))] : []
+  const hasLostEffect = effects.some(({ status }) => status === 'failed')
+  const events = hasLostEffect ? [...(await deps.store.events(run.id, 0)), ...(change.events ?? [])] : []
   const isEventRetry = retriesEvent(run.act?.act)
   const signedFacts = signed && (await loadSignedFacts(deps, signed, change))
   // A retried event must not supersede the item of a later event in its block.
@@ -56,7 +58,7 @@ export async function loadEndFacts(
     policy,
     hasEffectSteps,
     watch: trigger?.watch?.kind,
-    effectItems: itemsOfEffects({ run, ...version }, effects, signedFacts?.isLastWrite).openItems ?? [],
+    effectItems: itemsOfEffects({ run, ...version }, { effects, events }, signedFacts?.isLastWrite).openItems ?? [],
     sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
     isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
     signed: signedFacts,

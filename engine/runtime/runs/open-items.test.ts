@@ -42,7 +42,8 @@ test.each([
   ['new-block call', { watch: 'block', run: { kind: 'block' } }, 0],
   ['new-block call', { watch: 'block', run: { kind: 'call_retry', act: {} } }, 1],
 ])('a run of %s that ends without a report, with %j, leaves %i items', (text, facts, count) => {
-  expect(end(text, facts)).toStrictEqual({ openItems: Array(count).fill({ kind: 'trigger', slot: -1, ...why }) })
+  const item = { kind: 'trigger', slot: -1, cause: facts.why?.code ?? 'unknown', ...why }
+  expect(end(text, facts)).toStrictEqual({ openItems: Array(count).fill(item) })
 })
 
 test.each([

@@ -234,7 +234,7 @@ test.each(['message', 'form'])('each given-up message of a %s run is open until 
   const { id, run, advance } = await create(STARTS[kind])
   const bundle = { content: { plan: { steps: [{ id: 'mail' }, { id: 'chat' }] } } }
   const record = (step, status) =>
-    advance({ effects: [{ step, status }], ...itemsOfEffects({ run: { kind }, bundle }, [{ step, status }]) })
+    advance({ effects: [{ step, status }], ...itemsOfEffects({ run: { kind }, bundle }, { effects: [{ step, status }], events: [] }) })
   const dismiss = async (slot) => expect(await store.dismissOpenItems(id, { runId: run, slot }, 2)).toBe(1)
   const slots = async () =>
     (await query('select slot from open_item where run_id = $1 and closed_ms is null order by 1', [run])).map(({ slot }) => slot)
@@ -255,5 +255,5 @@ test.each(['message', 'form'])('each given-up message of a %s run is open until 
   expect(await store.failedMessageTimes(id, 9, 9)).toEqual(kind === 'message' ? [1] : [])
   await record('chat', 'done')
   expect(await slots()).toEqual([900_000])
-  expect(itemsOfEffects({ run: { kind: 'schedule' }, bundle }, [{ step: 'mail', status: 'failed' }])).toEqual({})
+  expect(itemsOfEffects({ run: { kind: 'schedule' }, bundle }, { effects: [{ step: 'mail', status: 'failed' }], events: [] })).toEqual({})
 })

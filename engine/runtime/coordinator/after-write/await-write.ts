@@ -50,7 +50,7 @@ export async function checkAwaitedWrite(
   else if (found?.code === 'write_result_unknown') change = giveUpOn([{ step: node, fault: found }])
   else if (nowMs > expiryMs + MAX_RESULT_WAIT_MS) change = giveUpOn([{ step: node, fault: stillUndecided(found) }])
   else return nowMs + Math.ceil(Math.min(Math.max((nowMs - expiryMs + terms.validityMs) / POLL_BACKOFF, MIN_POLL_MS), MAX_POLL_MS))
-  await advanceRun(deps, { run: run.id, from, ...change, ...itemsOfEffects(loaded, change.effects) })
+  await advanceRun(deps, { run: run.id, from, ...change, ...itemsOfEffects(loaded, change) })
   return null
 }
 

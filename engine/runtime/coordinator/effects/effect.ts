@@ -120,8 +120,8 @@ async function saveAttempt(deps: RuntimeDeps, loaded: PreparedRun, result: Attem
   if (!result) return null
   const { effect, event } = result
   const isLast = effect.status === 'failed' && (await isLastWrite(deps, { loaded, outcome: await outcomeOf(deps, loaded) }))
-  const items = itemsOfEffects(loaded, [effect], isLast)
-  await advanceRun(deps, { run: loaded.run.id, from: ATTESTED_STATUSES, effects: [effect], events: [event], ...items })
+  const change = { effects: [effect], events: [event] }
+  await advanceRun(deps, { run: loaded.run.id, from: ATTESTED_STATUSES, ...change, ...itemsOfEffects(loaded, change, isLast) })
   return effect.nextMs ?? null
 }
 

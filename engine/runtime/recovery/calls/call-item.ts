@@ -48,6 +48,7 @@ export async function describeRecoveredCall(
       receiver,
       validUntilMs: Number(validUntil),
       canRetry: !obstacle,
+      cause: RUN_END.code,
       ...(key && { key }),
       reason: `The call ${summary}, due at ${formatTime(run.dueMs)}, was recovered from the nodes. ${result}`,
       remedy: obstacle ? `${obstacle} If its work is still missing after the report has expired, have it done another way.` : remedy,
