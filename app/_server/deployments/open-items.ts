@@ -16,10 +16,50 @@ const MAX_RUN_NUMBER = 2 ** 31 - 1
 /** A cursor holds a run’s number and a slot. It cannot hold a sign, so the slot is stored plus one. */
 const cursorSlotSchema = z.string().regex(/^\d{1,7}$/)
 
-function olderThan(cursor: string) {
+function olderThan(cursor: string | undefined): [runNumber: number, slot: number] {
+  if (cursor === undefined) return [MAX_RUN_NUMBER, MAX_RUN_NUMBER]
   const { atMs, id } = readCursor(cursor, cursorSlotSchema)
-  const runNumber = Math.min(Number(atMs), MAX_RUN_NUMBER)
-  return { runNumber: { lte: runNumber }, OR: [{ runNumber: { lt: runNumber } }, { slot: { lt: Number(id) - 1 } }] }
+  return [Math.min(Number(atMs), MAX_RUN_NUMBER), Number(id) - 1]
+}
+
+const totalsSchema = z.tuple([z.object({ total: z.int(), openedUntilMs: z.number() })])
+const rowsSchema = z.array(
+  z.object({
+    deploymentId: z.string(),
+    runId: z.string(),
+    runNumber: z.int(),
+    slot: z.int(),
+    kind: z.string(),
+    chain: z.string().nullable(),
+    receiver: z.string().nullable(),
+    validUntilMs: z.number().nullable(),
+    canRetry: z.boolean(),
+    key: z.string().nullable(),
+    cause: z.string().nullable(),
+    reason: z.string(),
+    remedy: z.string(),
+    openedMs: z.number(),
+    run: z.object({ kind: z.string().nullable(), version: z.int() }),
+  }),
+)
+
+/** Reads a page of a deployment’s open items, with one row more. A payment’s item can outlive its run. */
+async function readOpenItems(id: string, { limit, before }: Call<'listOpenItems'>['query']) {
+  const db = database()
+  const [runNumber, slot] = olderThan(before)
+  // The total is read before the page, so that dismissing all of it closes no item that opened in between.
+  const [totals] = totalsSchema.parse(
+    await db.$queryRaw`select count(*)::int as total, coalesce(max(opened_ms), 0)::float8 as "openedUntilMs"
+      from current_open_item where deployment_id = ${id}`,
+  )
+  const rows =
+    await db.$queryRaw`select o.deployment_id as "deploymentId", o.run_id as "runId", o.run_number as "runNumber", o.slot, o.kind,
+      o.chain, o.receiver, o.valid_until_ms::float8 as "validUntilMs", o.can_retry as "canRetry", o.key, o.cause, o.reason, o.remedy,
+      o.opened_ms::float8 as "openedMs", jsonb_build_object('kind', r.kind, 'version', coalesce(r.version, d.version)) as run
+    from (select * from current_open_item where deployment_id = ${id} and (run_number, slot) < (${runNumber}::int, ${slot}::int)
+      order by run_number desc, slot desc limit ${limit + 1}) o
+    join deployment d on d.id = o.deployment_id left join run r on r.id = o.run_id order by o.run_number desc, o.slot desc`
+  return { ...totals, rows: rowsSchema.parse(rows) }
 }
 
 const callsSchema = z.array(
@@ -80,38 +120,28 @@ async function wouldRunRepeatWork(id: string): Promise<boolean> {
 }
 
 /** Lists a deployment’s open items, newest run first. @throws {Fault} `deployment_unknown`. */
-export async function listOpenItems({ params: { id }, query: { limit, before } }: Call<'listOpenItems'>): Reply<'listOpenItems'> {
+export async function listOpenItems({ params: { id }, query }: Call<'listOpenItems'>): Reply<'listOpenItems'> {
   const db = database()
   if ((await db.deployment.count({ where: { id } })) === 0) throw deploymentUnknown(id)
-  const open = { deploymentId: id, closedMs: null }
-  // The total is read before the page, so that dismissing all of it closes no item that opened in between.
-  const { _count: total, _max: newest } = await db.openItem.aggregate({ where: open, _count: true, _max: { openedMs: true } })
-  const rows = await db.openItem.findMany({
-    where: { ...open, ...(before !== undefined && olderThan(before)) },
-    orderBy: [{ runNumber: 'desc' }, { slot: 'desc' }],
-    take: limit + 1,
-    include: { run: { select: { kind: true, version: true } } },
-  })
+  const { rows, total, openedUntilMs } = await readOpenItems(id, query)
   const positioned = rows.map((row) => ({ ...row, id: String(row.slot + 1) }))
-  const { page, cursor } = pageOf(positioned, limit, ({ runNumber }) => runNumber)
+  const { page, cursor } = pageOf(positioned, query.limit, ({ runNumber }) => runNumber)
   const runIds = page.map(({ runId }) => runId)
   const [calls, versions] = await Promise.all([describeCalls(runIds), findSteps(runIds)])
   const shortfalls = await findShortfalls(page)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
-  const items = page.map(({ chain, receiver, validUntilMs, openedMs, ...item }, at) => ({
+  const items = page.map(({ chain, receiver, ...item }, at) => ({
     ...item,
     reason: withBrickTitles(item.reason, versions.find(({ runs }) => runs.includes(item.runId))?.steps ?? [], catalogue, names[at]),
     ...(item.key === FENCE_KEY && { holdsCalls: true }),
     ...calls.get(`${item.runId}/${item.slot}`),
     target: chain === null || receiver === null ? null : { chain, receiver },
-    validUntilMs: validUntilMs === null ? null : Number(validUntilMs),
-    openedMs: Number(openedMs),
     paydayMs: paydayOfItem(item.key),
     remedy: shortfalls[at]?.remedy ?? item.remedy,
     shortfall: shortfalls[at]?.shortfall && { ...shortfalls[at].shortfall, mayRepeatWork: mayRepeat },
   }))
-  return openItemListSchema.parse({ items, cursor, total, openedUntilMs: Number(newest.openedMs ?? 0) })
+  return openItemListSchema.parse({ items, cursor, total, openedUntilMs })
 }
 
 /** Dismisses open items of one of the signed-in owner’s deployments. */

@@ -106,12 +106,22 @@ export const newPayment = (key: Hex, variant: string, createdMs: number): Paymen
   txHash: null,
 })
 
-/** The fields of a row without an open item. */
-export const NO_ITEM = { itemRunId: null, itemRunNumber: null, itemSlot: null, openedMs: null } as const
+/** What a run asks a Safe to pay. */
+export type PaymentRequest = Pick<Payment, 'key' | 'id' | 'round' | 'transfers' | 'callsHash' | 'description'>
+
+/** Why a payment is not made. */
+export type Hold = Pick<Payment, 'cause' | 'reason' | 'remedy'>
+
+/** Whether a row is an open item of its own. A new one has no slot yet. */
+export const isOwnItem = ({ itemRunId, itemSlot }: Payment): boolean =>
+  itemRunId !== null && (itemSlot === null || itemSlot >= FIRST_OWN_SLOT)
+
+/** Whether a run that has not ended is paying a row. */
+export const isInFlight = ({ state, runId }: Payment, activeRuns: ReadonlySet<Hex>): boolean =>
+  state === 'due' && runId !== null && activeRuns.has(runId)
 
 /** Makes a row an open item of its own, on the run that has listed it, unless it is one. The store then gives it a free slot. */
 export function withOwnItem(row: Payment, atMs: number): Payment {
-  const isOwnItem = row.itemRunId !== null && (row.itemSlot === null || row.itemSlot >= FIRST_OWN_SLOT)
-  if (isOwnItem) return row
+  if (isOwnItem(row)) return row
   return { ...row, itemRunId: row.runId, itemRunNumber: row.runNumber, itemSlot: null, openedMs: atMs, dismissedMs: null }
 }

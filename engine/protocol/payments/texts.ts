@@ -2,9 +2,7 @@
 
 import { truncate } from '../../../bricks/kit'
 import { markDoneCall } from '../settle/safe-batch/explain'
-import type { Payment, PaymentJob } from './payment'
-
-type Texts = Pick<Payment, 'cause' | 'reason' | 'remedy'>
+import type { Hold, Payment, PaymentJob } from './payment'
 
 /** Adds what is owed to a reason, because the source may drop the row. */
 export const withDescription = (reason: string, description: string): string =>
@@ -15,20 +13,26 @@ export function reasonOf({ id, description }: Pick<Payment, 'id' | 'description'
   return withDescription(id === null ? message : `Item “${truncate(id, 70)}”: ${message}`, description)
 }
 
-export const rowDropped = (row: Payment): Texts => ({
+/** Replaces the outdated reason of an open row that a run is about to pay. The row keeps its cause until it is paid or held again. */
+export const beingPaid = (row: Payment): Omit<Hold, 'cause'> => ({
+  reason: reasonOf(row, `Run ${row.runNumber} has found that it can be paid, but no final block shows the payment yet.`),
+  remedy: 'This item closes once the payment is final. If that run fails, the next run that lists the id tries again.',
+})
+
+export const rowDropped = (row: Payment): Hold => ({
   cause: 'row_dropped',
   reason: reasonOf(row, 'The row has left the list unpaid.'),
   remedy: 'Only a run that finds the row in the list pays it. List it again if it is still owed, or else dismiss this item.',
 })
 
-export const jobRemoved = (row: Payment): Texts => ({
+export const jobRemoved = (row: Payment): Hold => ({
   cause: 'job_removed',
   reason: reasonOf(row, 'It was not paid under its job, which the newest version no longer has.'),
   remedy: 'Check whether another job has paid it. List it there if it is still owed, and then dismiss this item.',
 })
 
 /** Explains an unpaid request whose id a final block shows as paid with other calls. */
-export const paidOtherwise = (job: PaymentJob, row: Payment): Texts => ({
+export const paidOtherwise = (job: PaymentJob, row: Payment): Hold => ({
   cause: 'safe_items_differ',
   reason: reasonOf(row, 'The same id was paid with another recipient, amount or argument.'),
   remedy: `Find that payment in the deployment’s payments. List anything that is still owed under a new id. ${usedIdAdvice(job, row.key)}`,

@@ -1,9 +1,23 @@
-// The variants of an id’s unpaid requests. Open items of 0.5.0 were migrated with these names, so they cannot change.
+// The variants of an id’s unpaid requests. The open items of 0.5.0 were migrated with these names, so they cannot change.
 
 import type { Hex } from 'viem'
+import { hashCalls } from '../settle/safe-batch/batch'
+import type { Payment } from './payment'
 
 /** A polled row whose id was paid with other calls. It is one row, however often its calls change. */
 export const CHANGED = 'changed'
 
-/** New work whose id comes from the workflow’s state, and was paid before with the same calls. That payment does not settle it. */
-export const reusedVariant = (callsHash: Hex): string => `${callsHash}-reused`
+const NO_CALLS = hashCalls([])
+
+/** Names a request by its calls. */
+export const contentOf = ({ callsHash }: Pick<Payment, 'callsHash'>): Hex => callsHash ?? NO_CALLS
+
+/** Returns the variant of an unpaid request with an id. `used` has the hash of the calls that the id was paid with, if it is used. */
+export function variantOf(request: Pick<Payment, 'callsHash' | 'isPolled'>, used: Pick<Payment, 'callsHash'> | undefined): string {
+  if (request.isPolled) return used ? CHANGED : ''
+  const content = contentOf(request)
+  // An id from the workflow’s state can be given to new work with the same calls, which the earlier payment does not settle.
+  if (used?.callsHash === content) return `${content}-reused`
+  // Another message may use this id for other calls. An invalid row has none, so any payment of its id settles it.
+  return used || request.callsHash !== null ? content : ''
+}

@@ -13,7 +13,6 @@ import type { EnclavePolicy } from '../../protocol/deploy/enclave-policy'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { checkStoredQuote } from '../../protocol/record/evidence-quotes'
 import { RUN_KINDS } from '../../protocol/record/run-status'
-import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
 import { digestsOf } from '../member/attest'
@@ -21,7 +20,7 @@ import { invalidateCatchUp } from '../recovery/catch-up'
 import { endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
-import { faultItemsOf } from '../runs/safe/fault-items'
+import { recordFaults } from '../runs/safe/fault-items'
 import { hasUnreportedRows } from '../runs/safe/unpaid-summary'
 import { statesOf } from '../runs/state'
 import { skipHandledRun } from './already-handled'
@@ -227,7 +226,7 @@ async function conclude(
   attested: Attestation[],
   change: Pick<RunChange, 'attestations' | 'events'>,
 ): Promise<AttestedRun | null> {
-  const { run, bundle } = loaded
+  const { run } = loaded
   await recordFeedMessages(deps, loaded, outcome)
   const effects = outcome.kind === 'fail' ? {} : effectsOf(await listEffectRows(deps, loaded, outcome))
   const { reason, code, remedy, blockedFeeds } = outcome
@@ -237,12 +236,8 @@ async function conclude(
     ...(remedy === undefined ? {} : { remedy }),
     ...(blockedFeeds && { blockedFeeds }),
   }
-  const hasFaultItems = !RUN_KINDS[run.kind].hasOwnInput && bundle.content.settlements.some(({ account }) => account)
-  const items = hasFaultItems
-    ? faultItemsOf(bundle, deps.catalogue, outcome, await deps.store.openItemKeys(run.deploymentId, SAFE_ITEM_PREFIX))
-    : {}
   if (outcome.kind === 'fail') {
-    await endRun(deps, run, 'failed', why, { ...change, ...items })
+    await endRun(deps, run, 'failed', why, { ...change, ...(await recordFaults(deps, loaded, outcome)) })
     return null
   }
   // A run that skips its write but has effects is `settling` too, because a failed effect fails the run.
@@ -255,6 +250,7 @@ async function conclude(
     return stored && { ...stored, task: effectTask }
   }
   if (!isBlockedSkip(outcome)) why.reason = joinSentences([reason, await describeUnminedBaseline(deps, loaded, outcome)])
+  const items = await recordFaults(deps, loaded, outcome)
   await endRun(deps, run, isBlockedSkip(outcome) ? 'failed' : 'skipped', why, { ...change, ...items, ...statesOf(outcome, run.prepared) })
   return null
 }

@@ -18,6 +18,7 @@ import { outcomeOf } from '../runs/outcome'
 import { type LoadedPayday, loadPayday, type Payment } from './load-payday'
 import { describeMissedPayday } from './payday-item'
 import { readPayment } from './read-payment'
+import { recordMissedPayday } from './record-payday'
 
 const BATCH_SIZE = 100
 /** A long outage leaves thousands of paydays, which must not hold up the rest of the loop. */
@@ -49,7 +50,10 @@ export async function checkPaydays(deps: RuntimeDeps, signal?: AbortSignal): Pro
 async function checkRow(deps: RuntimeDeps, row: Paydays, problems: Map<string, string>): Promise<void> {
   const parts = row.run && row.fromMs === row.untilMs ? [row] : await splitRange(deps, row)
   if (row.fromMs !== row.untilMs || parts.length === 0) return deps.store.splitPaydays(row, parts)
-  await deps.store.savePayday(row, await judgePayday(deps, await loadPayday(deps, row), row, problems))
+  const payday = await loadPayday(deps, row)
+  const { unpaid = [], ...check } = await judgePayday(deps, payday, row, problems)
+  await deps.store.savePayday(row, check)
+  await recordMissedPayday(deps, payday, check, unpaid)
 }
 
 /** Returns the first owed times of a range, followed by the rest of it. */
@@ -74,7 +78,7 @@ async function judgePayday(
   payday: LoadedPayday,
   { cause }: Paydays,
   problems: Map<string, string>,
-): Promise<PaydayCheck> {
+): Promise<PaydayCheck & { unpaid?: Payment[] }> {
   const { payments, paydayMs } = payday
   const run = runIdOf(payday.deployment.id, payday.triggerKey)
   // With a condition on the time, a late run for one of the times that share an id may not pay it.
@@ -106,7 +110,7 @@ async function judgePayday(
   const ageMs = nowMs - (payday.run?.endedMs ?? (problem ? nowMs : paydayMs))
   const checkMs = nowMs + Math.ceil(Math.min(Math.max(ageMs / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS))
   if (unpaid.length === 0) return { run, work, checkMs: isFinal ? null : checkMs }
-  return { run, work, checkMs, missed: await describeMissedPayday(deps, payday, { cause, unpaid, problem }) }
+  return { run, work, checkMs, unpaid, missed: await describeMissedPayday(deps, payday, { cause, unpaid, problem }) }
 }
 
 /** Whether a payday’s run has delivered a payment, has an item for its call, or has a quorum for the result that it is not due. */

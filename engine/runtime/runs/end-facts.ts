@@ -10,7 +10,6 @@ import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
-import { SAFE_ITEM_PREFIX } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { originOfCall } from './call-origin'
@@ -18,11 +17,10 @@ import { loadVersion, type PreparedRun } from './load'
 import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
 import { itemsOfEffects } from './results/effect-items'
-import { faultItemsOf } from './safe/fault-items'
-import { replacedByLists } from './safe/row-items'
+import { recordFaults } from './safe/fault-items'
 import { loadStateUse } from './state'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'gaps'>
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'clock' | 'gaps'>
 
 /** A run that a quorum has signed, with the results of all of its reports. */
 export interface SignedRun extends Pick<SignedFacts, 'slots' | 'why'> {
@@ -30,7 +28,7 @@ export interface SignedRun extends Pick<SignedFacts, 'slots' | 'why'> {
   outcome: TailResult
 }
 
-/** Loads what `openItemsOf` needs. `change` is stored with the run’s end. */
+/** Loads what `openItemsOf` needs, and records the payments that could not be encoded. `change` is stored with the run’s end. */
 export async function loadEndFacts(
   deps: Deps,
   { run, end, why }: Pick<EndFacts, 'end' | 'why'> & { run: RunRecord },
@@ -73,17 +71,13 @@ async function loadSignedFacts(deps: Deps, signed: SignedRun, change: Partial<Ru
     if (origin?.isLatestValue && origin.version === loaded.run.version) latestValueSlots.push(slot)
   }
   const isReserved = slots.some(({ state }) => state !== 'delivered') && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
-  const hasSafe = loaded.bundle.content.settlements.some(({ account }) => account)
-  const safeItemKeys = hasSafe ? await deps.store.openItemKeys(loaded.run.deploymentId, SAFE_ITEM_PREFIX) : []
   return {
     outcome,
     slots,
     why,
     isReserved,
     latestValueSlots,
-    safeItemKeys,
-    replacedKeys: await replacedByLists(deps, loaded, outcome, safeItemKeys),
-    faults: faultItemsOf(loaded.bundle, deps.catalogue, outcome, safeItemKeys),
+    faults: await recordFaults(deps, loaded, outcome),
     awaitedWrites: awaitedWrites(loaded.bundle.content, outcome.reports),
     retrySteps: stepsOfRetry(loaded.bundle.content),
     isLastWrite: await isLastWrite(deps, signed, change),

@@ -21,6 +21,7 @@ import { cacheSizeOf, outcomeOf } from './outcome'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
 import { failureOf, isComplete, isSlotUsed, loadSlotResults, type SlotResult, writeResultsOf } from './results/slot-results'
 import { isWriteRow } from './results/write-results'
+import { recordReports } from './safe/record-reports'
 import { loadReviewedSlots, wakeForReview } from './safe/review-batches'
 import { loadStateUse, statesOf, withoutLateState } from './state'
 import { whyExpired } from './why-expired'
@@ -60,15 +61,17 @@ export async function endRun(
   const note = run.prepared?.note ?? run.note
   const reason = joinSentences([why.reason, note])
   const endedMs = deps.clock.nowMs()
+  // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
+  const mayHaveItems = signed !== undefined || RUN_KINDS[run.kind].hasOwnInput
+  const items = mayHaveItems ? openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed)) : {}
+  if (signed) items.openItems = await recordReports(deps, signed, items.openItems ?? [])
   const isEnded = await advanceRun(deps, {
     run: run.id,
     from: ACTIVE_STATUSES.slice(0, ACTIVE_STATUSES.indexOf(run.status === 'due' ? 'observing' : run.status) + 1),
     to: end,
     reason,
     endedMs,
-    // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
-    ...((signed || RUN_KINDS[run.kind].hasOwnInput) &&
-      openItemsOf(await loadEndFacts(deps, { run, end, why: { ...why, reason } }, change, signed))),
+    ...items,
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })

@@ -39,7 +39,39 @@ CREATE INDEX "payment_unpaid_idx" ON "payment"("deployment_id", "chain", "safe",
 CREATE INDEX "payment_item_idx" ON "payment"("item_run_id", "item_slot") WHERE "item_run_id" IS NOT NULL;
 CREATE INDEX "payment_own_item_idx" ON "payment"("deployment_id", "item_run_number", "item_slot") WHERE "item_slot" >= 600000;
 
-ALTER TABLE "open_item" ADD COLUMN "cause" TEXT;
+-- The open items of a pay list's rows become payments, and keep their run, slot and time. 0.5.0 stored their ids and amounts only in
+-- sentences, which are parsed here once. The next reading of a polled list replaces whatever cannot be parsed.
+WITH moved AS (
+  DELETE FROM "open_item" WHERE "closed_ms" IS NULL AND "slot" BETWEEN 600000 AND 799999 AND "key" LIKE 'safe/%/row/0x%' RETURNING *
+), parsed AS (
+  SELECT moved.*, string_to_array(moved."key", '/') AS part, r."kind" AS run_kind, b."text" AS bundle,
+    substring(moved."reason" FROM '^Item “([^“”…]*)”[:,] ') AS listed_id,
+    COALESCE(substring(moved."reason" FROM '^.* Not carried out: (.*)\.$'), '') AS description,
+    starts_with(moved."remedy", 'The list dropped this row') AS is_dropped
+  FROM moved JOIN "run" r ON r."id" = moved."run_id"
+  LEFT JOIN "deployment_version" v ON v."deployment_id" = r."deployment_id" AND v."n" = r."version"
+  LEFT JOIN "bundle" b ON b."cid" = v."bundle_cid"
+)
+INSERT INTO "payment" ("deployment_id", "chain", "safe", "job", "key", "variant", "id", "state", "cause", "transfers", "calls_hash", "description",
+  "reason", "remedy", "is_polled", "run_id", "run_number", "item_run_id", "item_run_number", "item_slot", "opened_ms", "reported_by", "created_ms")
+SELECT DISTINCT ON ("deployment_id", "key") "deployment_id", part[2], part[3], part[4], part[6], COALESCE(part[7], ''), NULLIF(listed_id, ''),
+  CASE WHEN is_dropped THEN 'dropped' WHEN "row_cause" IS NULL THEN 'due' ELSE 'held' END,
+  CASE WHEN is_dropped THEN 'row_dropped' WHEN "row_cause" IS NOT NULL THEN "row_cause"
+    WHEN starts_with("remedy", 'The Safe needs ') THEN 'safe_short_of_funds' ELSE 'unknown' END,
+  (SELECT CASE WHEN bool_and(decimals IS NOT NULL) THEN jsonb_agg(jsonb_build_object('asset', asset, 'to', sent[3], 'decimals', decimals,
+      'amount', trunc(sent[1]::numeric * ('1e' || decimals)::numeric)::text) ORDER BY at) END
+    FROM regexp_split_to_table(description, '; ') WITH ORDINALITY AS calls(call, at),
+      regexp_match(call, '^Send ([0-9]+(?:\.[0-9]+)?) (?:coins?|of the token (0x[0-9a-f]{40})) to (0x[0-9a-f]{40})$') AS sent,
+      LATERAL (SELECT COALESCE(sent[2], '0x' || repeat('0', 40)) AS asset, CASE WHEN sent IS NULL THEN NULL WHEN sent[2] IS NULL THEN 18
+        ELSE substring(lower(bundle) FROM '"contract":"' || sent[2] || '","decimals":([0-9]+)')::int END AS decimals) unit),
+  CASE WHEN part[7] ~ '^0x[0-9a-f]{28}$' AND part[7] !~ '^0x0+$' THEN part[7] END,
+  description, "reason",
+  regexp_replace("remedy", '^The Safe needs .* more\. Send that to 0x[0-9a-f]{40}\. (It must hold [0-9.]+ of (the chain’s coin|the token 0x[0-9a-f]{40})\. )?', ''),
+  run_kind IN ('schedule', 'manual', 'range_release'), "run_id", "run_number", "run_id", "run_number", "slot", "opened_ms",
+  COALESCE("reported_by", '{}'), "opened_ms"
+FROM parsed ORDER BY "deployment_id", "key", "run_number" DESC;
+
+ALTER TABLE "open_item" DROP COLUMN "row_cause", DROP COLUMN "reported_by", ADD COLUMN "cause" TEXT;
 
 CREATE OR REPLACE FUNCTION set_open_items(target text, deployment text, number integer, items jsonb, at_ms bigint, sent bigint DEFAULT NULL::bigint, scope text DEFAULT NULL::text)
  RETURNS void
@@ -47,8 +79,7 @@ CREATE OR REPLACE FUNCTION set_open_items(target text, deployment text, number i
 AS $function$
 BEGIN
   DELETE FROM "open_item" WHERE "run_id" = target AND "closed_ms" IS NULL AND NOT items @> jsonb_build_array(jsonb_build_object('slot', "slot"))
-    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE
-    AND "slot" NOT BETWEEN 600000 AND 799999;
+    AND (scope IS NULL OR scope = 'trigger' AND "slot" = -1) AND starts_with("key", 'effect/') IS NOT TRUE;
   INSERT INTO "open_item" AS kept ("run_id", "slot", "deployment_id", "run_number", "kind", "chain", "receiver", "valid_until_ms", "can_retry", "key",
       "cause", "reason", "remedy", "opened_ms", "sent_ms")
     SELECT target, i."slot", deployment, number, i."kind", i."chain", i."receiver", i."validUntilMs", COALESCE(i."canRetry", FALSE), i."key",

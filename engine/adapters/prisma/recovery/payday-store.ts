@@ -112,10 +112,11 @@ async function saveCheck(tx: Transaction, payday: Paydays, { run: runId, work, c
  */
 async function openItem(tx: Transaction, run: Hex, { item, holder }: NonNullable<PaydayCheck['missed']>): Promise<void> {
   await createRunIn(tx, holder)
-  await tx.$executeRaw`insert into open_item as kept (run_id, slot, deployment_id, run_number, kind, can_retry, key, reason, remedy, opened_ms)
-    select id, ${item.slot}, deployment_id, number, ${item.kind}, ${item.canRetry ?? false}, ${item.key}, ${item.reason}, ${item.remedy}, ${holder.atMs}
+  await tx.$executeRaw`insert into open_item as kept (run_id, slot, deployment_id, run_number, kind, can_retry, key, cause, reason, remedy, opened_ms)
+    select id, ${item.slot}, deployment_id, number, ${item.kind}, ${item.canRetry ?? false}, ${item.key}, ${item.cause},
+      ${item.reason}, ${item.remedy}, ${holder.atMs}
     from run where id = ${run}
-    on conflict (run_id, slot) do update set can_retry = excluded.can_retry, key = excluded.key, reason = excluded.reason,
-      remedy = excluded.remedy, closed_ms = null, closed_as = null
+    on conflict (run_id, slot) do update set can_retry = excluded.can_retry, key = excluded.key, cause = excluded.cause,
+      reason = excluded.reason, remedy = excluded.remedy, closed_ms = null, closed_as = null
     where kept.closed_as = 'superseded' or kept.closed_ms is null and kept.reason <> excluded.reason and (excluded.can_retry or kept.key = excluded.key)`
 }

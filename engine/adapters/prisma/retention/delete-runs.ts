@@ -27,7 +27,7 @@ const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
     or r.cleared_ms is not null and (r.status <> 'partly_settled' or r.number < ${LAST_PARTLY_SETTLED})
     or not exists (select from agreement where run_id = r.id))
   and ${isCounted} and not ${isNeeded(nowMs)}
-  and (d.status = 'closed' or not exists (select from open_item where run_id = r.id and closed_ms is null))
+  and (d.status = 'closed' or not exists (select from current_open_item where run_id = r.id))
   and not exists (select from open_item o join run retry on retry.id = o.retry_run_id where o.run_id = r.id and o.slot >= 0)
   and not exists (select from settlement s join nonce n on (n.chain, n.address, n.nonce) = (s.chain, s.account, s.nonce)
     where s.run_id = r.id and n.status = 'open')`

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { FENCE_KEY, OPEN_ITEMS_SUBJECT, SETTINGS_LOST } from '../../../protocol/health/open-items'
+import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
@@ -11,6 +12,8 @@ export type OpenItemSelection = { runId: string; slot: number; resume?: true | u
 export interface OpenItemStore {
   /** Returns how many items it dismissed, or null, and dismisses none, if the selection covers more than its `total`. */
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
+  /** Closes the items with these keys that runs before this one have opened. */
+  supersedeOpenItems(run: { deploymentId: Hex; number: number }, keys: readonly string[], atMs: number): Promise<void>
   /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
   /** Returns the open items with this key that any of `deployments` has. */
@@ -19,28 +22,44 @@ export interface OpenItemStore {
 
 const idsSchema = z.array(z.object({ id: hex }))
 const itemsSchema = z.array(z.object({ id: hex, run: hex, slot: z.int() }))
-const selectedSchema = z.tuple([z.object({ selected: z.int(), dismissed: z.int() })])
+const placesSchema = z.array(z.object({ run: hex, slot: z.int(), key: z.string().nullable() }))
+
+const placesOf = (items: z.output<typeof placesSchema>) =>
+  Prisma.sql`select * from unnest(${items.map(({ run }) => run)}::text[], ${items.map(({ slot }) => slot)}::int[])`
 
 /** Implements `OpenItemStore` in Postgres. */
 export const createOpenItemStore = (db: Database): OpenItemStore => ({
-  async dismissOpenItems(deployment, selection, atMs) {
-    // Items do not open in the order of their runs, so they are selected by time. An engine takes that time before it commits, so an unseen
-    // item can still have an earlier one. Comparing the total detects that.
-    const [filter, total] =
-      'runId' in selection
-        ? [Prisma.sql`run_id = ${selection.runId} and slot = ${selection.slot}`, 1]
-        : [Prisma.sql`opened_ms <= ${selection.openedUntilMs}`, selection.total]
-    const [{ selected, dismissed }] = selectedSchema.parse(
-      await db.$queryRaw`with selected as (
-          select run_id, slot, key from open_item where deployment_id = ${deployment} and closed_ms is null and ${filter}
-          order by run_number, slot for no key update),
-        dismissed as (
-          update open_item set closed_ms = ${atMs}, closed_as = 'dismissed'
-          where (run_id, slot) in (select run_id, slot from selected where key is distinct from ${FENCE_KEY})
-            and (select count(*) from selected) <= ${total} returning slot)
-        select count(*)::int as selected, (select count(*)::int from dismissed) as dismissed from selected`,
-    )
-    return selected > total ? null : dismissed
+  dismissOpenItems: (deployment, selection, atMs) =>
+    db.$transaction(async (tx) => {
+      // Items do not open in the order of their runs, so they are selected by time. An engine takes that time before it commits, so an unseen
+      // item can still have an earlier one. Comparing the total detects that.
+      const [filter, total] =
+        'runId' in selection
+          ? [Prisma.sql`run_id = ${selection.runId} and slot = ${selection.slot}`, 1]
+          : [Prisma.sql`opened_ms <= ${selection.openedUntilMs}`, selection.total]
+      const stored = placesSchema.parse(
+        await tx.$queryRaw`select run_id as run, slot, key from open_item
+          where deployment_id = ${deployment} and closed_ms is null and ${filter} order by run_number, slot for no key update`,
+      )
+      await tx.$executeRaw`select lock_payments(${deployment})`
+      const payments = placesSchema.parse(
+        await tx.$queryRaw`select run_id as run, slot, key from current_open_item
+          where deployment_id = ${deployment} and ${filter} and (run_id, slot) in (
+            select item_run_id, item_slot from payment where deployment_id = ${deployment} and item_slot >= ${FIRST_OWN_SLOT})`,
+      )
+      if (stored.length + payments.length > total) return null
+      const closed = stored.filter(({ key }) => key !== FENCE_KEY)
+      await tx.$executeRaw`update open_item set closed_ms = ${atMs}, closed_as = 'dismissed' where (run_id, slot) in (${placesOf(closed)})`
+      await tx.$executeRaw`update payment
+        set dismissed_ms = ${atMs}, item_run_id = null, item_run_number = null, item_slot = null, opened_ms = null
+        where (item_run_id, item_slot) in (${placesOf(payments)})`
+      return closed.length + payments.length
+    }),
+  async supersedeOpenItems({ deploymentId, number }, keys, atMs) {
+    await db.openItem.updateMany({
+      where: { deploymentId, closedMs: null, key: { in: [...keys] }, runNumber: { lt: number } },
+      data: { closedMs: atMs, closedAs: 'superseded' },
+    })
   },
   async openItemsWithKey(deployments, key) {
     return itemsSchema.parse(

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { FIRST_OWN_SLOT, type Payment, type PaymentJob, paymentSchema, rowIdOf } from '../../../protocol/payments/payment'
-import { jobKeyOf, paymentsItemKey } from '../../../protocol/settle/safe-batch/item-keys'
+import { PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
 import { type Database, Prisma, type Transaction } from '../client'
 import { hex } from '../column-schemas'
 
@@ -12,7 +12,7 @@ export type PaymentChange = (stored: readonly Payment[], activeRuns: ReadonlySet
 /** Keeps the record of payments. The rules that change it are pure functions in `protocol/payments`. */
 export interface PaymentStore {
   /**
-   * Changes a job’s unpaid rows, and its rows with these `keys`, in one transaction. The job’s open items that then stand for no payment
+   * Changes a job’s unpaid rows, and its rows with these `keys`, in one transaction. The open items that then stand for no payment
    * are superseded. Returns the new rows.
    */
   changePayments(job: PaymentJob, keys: readonly Hex[], atMs: number, change: PaymentChange): Promise<Payment[]>
@@ -47,7 +47,7 @@ async function loadRows(db: Transaction, job: PaymentJob, keys: readonly Hex[]):
 }
 
 async function findActiveRuns(tx: Transaction, rows: readonly Payment[]): Promise<Set<Hex>> {
-  const runs = [...new Set(rows.flatMap(({ state, runId }) => (state === 'due' && runId) || []))]
+  const runs = [...new Set(rows.flatMap(({ doneMs, runId, itemRunId }) => (doneMs === null ? [runId ?? [], itemRunId ?? []].flat() : [])))]
   if (runs.length === 0) return new Set()
   const active = await tx.$queryRaw`select id from run where id = any(${runs}::text[]) and ended_ms is null`
   return new Set(idsSchema.parse(active).map(({ id }) => id))
@@ -69,9 +69,10 @@ async function withSlots(tx: Transaction, rows: readonly Payment[]): Promise<Pay
 }
 
 async function saveRows(tx: Transaction, job: PaymentJob, stored: readonly Payment[], rows: readonly Payment[]): Promise<void> {
-  const [before, after] = [stored, rows].map((list) => new Map(list.map((row) => [rowIdOf(row), row])))
-  const outdated = stored.filter((row) => !isDeepStrictEqual(row, after?.get(rowIdOf(row))))
-  const added = rows.filter((row) => !isDeepStrictEqual(row, before?.get(rowIdOf(row))))
+  const before = new Map(stored.map((row) => [rowIdOf(row), row]))
+  const after = new Map(rows.map((row) => [rowIdOf(row), row]))
+  const outdated = stored.filter((row) => !isDeepStrictEqual(row, after.get(rowIdOf(row))))
+  const added = rows.filter((row) => !isDeepStrictEqual(row, before.get(rowIdOf(row))))
   if (outdated.length > 0)
     await tx.$executeRaw`delete from payment where ${isOfJob(job)} and (key, variant) in (
       select * from unnest(${outdated.map(({ key }) => key)}::text[], ${outdated.map(({ variant }) => variant)}::text[]))`
@@ -91,7 +92,7 @@ async function saveRows(tx: Transaction, job: PaymentJob, stored: readonly Payme
 const supersedeEmptyItems = (tx: Transaction, job: PaymentJob, atMs: number) => tx.$executeRaw`
   update open_item set closed_ms = ${atMs}, closed_as = 'superseded' where (run_id, slot) in (
     select run_id, slot from open_item o
-    where deployment_id = ${job.deployment} and closed_ms is null and key = ${paymentsItemKey(jobKeyOf(job))}
+    where deployment_id = ${job.deployment} and closed_ms is null and key = ${PAYMENTS_ITEM_KEY}
       and not exists (select from payment where item_run_id = o.run_id and item_slot = o.slot)
     for no key update skip locked)`
 

@@ -2,8 +2,6 @@
 
 import { type Hex, zeroAddress } from 'viem'
 import { lowerHex } from '../../../../bricks/kit/safe/payload'
-import { batchOf } from './batch'
-import { itemKeysOf, jobKeyOf, parseRowKey } from './item-keys'
 
 /** The balance of an asset with which a Safe can make the payments, in whole units. A page compares it with the current balance. */
 interface NeededBalance {
@@ -41,23 +39,8 @@ export function readShortfall(remedy: string): { sentence: string; amount: strin
   return sentence && amount && safe ? { sentence, amount, safe } : undefined
 }
 
-/** Describes an open item that waits for a Safe’s funds, or returns undefined. The key of a row’s item has its chain. */
-export function shortfallOfItem(item: { key: string | null; chain: string | null; remedy: string }, kind: string | null) {
-  const found = readShortfall(item.remedy)
-  const isRow = item.key !== null && parseRowKey(item.key) !== undefined
-  const chain = isRow ? item.key?.split('/')[1] : item.chain
-  const isPolled = isRow && (kind === 'schedule' || kind === 'manual')
-  return found && chain ? { amount: found.amount, safe: found.safe, chain, isPolled } : undefined
-}
-
-/** Whether these reports do all the work of the failed report whose item has this key, so that the item closes once they are final. */
-export function takesOverItem(reports: readonly { chain: string; receiver: string; payload: Hex }[], key: string): boolean {
-  const ofJob = reports.flatMap((report) => {
-    const batch = batchOf(report)
-    return batch && key.startsWith(`${jobKeyOf({ ...batch, chain: report.chain })}/`) ? { chain: report.chain, batch } : []
-  })
-  const [first] = ofJob
-  if (!first) return false
-  const batch = { ...first.batch, items: ofJob.flatMap((one) => one.batch.items) }
-  return itemKeysOf({ ...first, batch, open: undefined, isUnique: false, isRepeated: true }, [key])?.supersedes.includes(key) ?? false
+/** Describes a report’s item that waits for a Safe’s funds, or returns undefined. */
+export function shortfallOfItem({ chain, remedy }: { chain: string | null; remedy: string }) {
+  const found = readShortfall(remedy)
+  return found && chain ? { amount: found.amount, safe: found.safe, chain, isPolled: false } : undefined
 }

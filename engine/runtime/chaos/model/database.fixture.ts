@@ -74,8 +74,8 @@ export async function openModelDatabase(url: string, nodes: readonly Hex[]) {
       return rows.map(({ text }) => text)
     },
     async openItems(deployment: Hex): Promise<ListedItem[]> {
-      const text = `select run_id as run, slot, receiver, can_retry as "canRetry", key, reason from open_item
-        where deployment_id = $1 and closed_ms is null order by run_number, slot`
+      const text = `select run_id as run, slot, receiver, can_retry as "canRetry", key, reason from current_open_item
+        where deployment_id = $1 order by run_number, slot`
       return (await client.query<ListedItem>(text, [deployment])).rows
     },
     close: () => client.end(),

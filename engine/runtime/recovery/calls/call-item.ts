@@ -4,8 +4,8 @@ import type { NewOpenItem, NewRun } from '../../../interfaces'
 import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
-import { batchOf } from '../../../protocol/settle/safe-batch/batch'
-import { itemKeysOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
+import { PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../../deps'
 import { describeCall, formatCalldata } from '../../fence/describe-call'
 import { loadVersion } from '../../runs/load'
@@ -35,7 +35,7 @@ export async function describeRecoveredCall(
   const result = problem ? `Its delivery cannot be checked: ${problem}` : (failure?.message ?? 'It has not been delivered.')
   const batch = batchOf({ receiver, payload })
   // The call is no longer checked once it has expired, so the run that later pays its ids must close the item.
-  const key = batch && itemKeysOf({ chain, batch, open: undefined, isUnique: true, isRepeated: false }, [])?.key
+  const key = isKeyed(batch) ? PAYMENTS_ITEM_KEY : undefined
   const summary = batch
     ? `“${describeCall((await loadVersion(deps, deployment, version)).bundle.content, deps.catalogue, { receiver, payload })}”`
     : formatCalldata(payload)

@@ -21,6 +21,7 @@ import { unknownChainFault } from '../../runs/targets'
 import { askOperators } from '../ask-operators'
 import { describeRecoveredCall } from './call-item'
 import { recallTaskOf } from './collect-calls'
+import { recordRecoveredPayments } from './record-payments'
 
 const BATCH_SIZE = 100
 const MIN_INTERVAL_MS = 3_000
@@ -54,7 +55,7 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
   const { isDelivered, isFinal, problem, failure } = await readDelivery(deps, recovered.call, q)
   if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
   const { run, item } = await describeRecoveredCall(deps, recovered, { version: deployment.version, atMs: clock.nowMs(), problem, failure })
-  await store.openRecoveredItem(run, item)
+  if (await recordRecoveredPayments(deps, recovered.call, run, item)) await store.openRecoveredItem(run, item)
   if (
     failure &&
     !foldFailedDeliveries(await store.events(report.run, 0)).some(({ slot, code }) => slot === report.slot && code === failure.code)

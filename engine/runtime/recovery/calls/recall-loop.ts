@@ -3,13 +3,14 @@ import { type PollLoop, startPollLoop } from '../../async/poll-loop'
 import { untilAborted } from '../../async/wait-at-most'
 import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
+import { dropRemovedJobs } from '../../runs/safe/drop-removed-jobs'
 import { restoredMsOf } from '../watermark'
 import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
 
 const INTERVAL_MS = 5_000
 
-/** Recalls the calls of transferred and restored deployments, and checks the calls and paydays that are due. It is idempotent. */
+/** Recalls the calls of transferred and restored deployments, and checks the calls, paydays and unpaid payments. It is idempotent. */
 export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
   await mapConcurrent(await deps.store.dueRecalls(restoredMsOf(deps)), async (due) => {
     if (!signal?.aborted) await recallCalls(deps, due)
@@ -19,6 +20,7 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
   for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs)
   // Paydays come last, because one whose call the nodes have returned needs no second item.
   await checkPaydays(deps, signal)
+  await dropRemovedJobs(deps)
 }
 
 /** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */

@@ -1,4 +1,6 @@
 import type { AccountList, SettleAccount } from '../../../../bricks/kit/definition/account'
+import type { PaymentJob } from '../../../protocol/payments/payment'
+import { RUN_KINDS } from '../../../protocol/record/run-status'
 import type { PreparedRun } from '../load'
 
 /** One pay list of a run that is choosing its due rows. */
@@ -8,10 +10,18 @@ export interface ListJob {
   node: string
   list: AccountList
   account: SettleAccount
-  /** The keys of the job’s open items. */
-  openKeys: readonly string[]
   /** When the choice must be made, in Unix ms. */
   deadlineMs: number
-  /** Whether the list came with the run’s trigger, so that no later run reads it again. */
-  isUnique: boolean
+  /** Whether later runs read the list again. Otherwise it came with the run’s trigger. */
+  isPolled: boolean
 }
+
+/** Whether later runs read a run’s payments from their source again. A Form that names a round reads that round’s list each time. */
+export const isPolledBy = ({ kind }: Pick<PreparedRun['run'], 'kind'>, list: Pick<AccountList, 'round'> | undefined): boolean =>
+  !RUN_KINDS[kind].hasOwnInput || (kind === 'form' && list?.round !== undefined)
+
+/** Names a Safe’s job in the record of a run’s deployment. */
+export const paymentJobOf = (
+  { deploymentId }: Pick<PreparedRun['run'], 'deploymentId'>,
+  { chain, safe, job }: Omit<PaymentJob, 'deployment'>,
+): PaymentJob => ({ deployment: deploymentId, chain, safe, job })

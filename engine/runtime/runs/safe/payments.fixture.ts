@@ -114,10 +114,9 @@ export async function openPayments(otherHosts: readonly string[] = []) {
         await safe.exec(...importBatchFile(file))
       },
       openItems: () =>
-        query(
-          'select run_number as run, can_retry, reason, remedy from open_item where deployment_id = $1 and closed_ms is null order by 1',
-          [queue.id],
-        ),
+        query('select run_number as run, can_retry, reason, remedy from current_open_item where deployment_id = $1 order by 1, slot', [
+          queue.id,
+        ]),
     }
   }
 

@@ -2,21 +2,19 @@ import { Fault } from '../../../../bricks/kit'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import { type DueRows, describeHeld, type OtherRows } from '../../../protocol/agree/due-rows'
 import { evaluateTail } from '../../../protocol/attest/evaluate-tail'
-import { RUN_KINDS } from '../../../protocol/record/run-status'
-import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { accountOf } from '../../../workflow/compile/accounts'
 import type { RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { tailInputOf } from '../outcome'
-import type { ListJob } from './list-job'
-import { storeRowItems } from './row-items'
+import { isPolledBy, type ListJob } from './list-job'
+import { recordList, recordSingleReports } from './record-readings'
 import { holdAllRows, isUncompared, type RowSelection, selectRows } from './select-rows'
 
 const positionsOf = (rows: readonly { index: number }[]): number[] => rows.map(({ index }) => index)
 
 /**
- * Adds to an agreement the rows of each pay list that the run pays, and opens an item for each row that it cannot pay. The items are stored
- * before anybody signs, so they do not depend on how the run ends. Returns `waitReason` while a list’s chain cannot be read.
+ * Adds to an agreement the rows of each pay list that the run pays, and records the run’s payments. Returns `waitReason` while a list’s
+ * chain cannot be read.
  */
 export async function planLists(
   deps: RuntimeDeps,
@@ -25,32 +23,32 @@ export async function planLists(
 ): Promise<{ agreement: Agreement; remarks: string[] } | { waitReason: string }> {
   const { run, terms, bundle } = loaded
   const { content } = bundle
-  const hasSafe = content.settlements.some(({ account }) => account)
-  const lists = hasSafe ? (await evaluateTail(await tailInputOf(deps, loaded, { ...agreement, dueRows: {} }))).lists : undefined
+  if (!content.settlements.some(({ account }) => account)) return { agreement, remarks: [] }
+  const outcome = await evaluateTail(await tailInputOf(deps, loaded, { ...agreement, dueRows: {} }))
+  await recordSingleReports(deps, loaded, outcome)
+  const { lists } = outcome
   if (!lists) return { agreement, remarks: [] }
   // The reports need the rest of their validity to reach the chain.
   const deadlineMs = agreement.nowMs + terms.validityMs / 3
-  const isUnique = RUN_KINDS[run.kind].hasOwnInput
   const dueRows: DueRows = {}
   const otherRows: OtherRows = {}
   const remarks: string[] = []
   for (const [node, list] of lists) {
     const account = accountOf(content, deps.catalogue, node)
     if (!account) throw new Error(`The step ${node} has a list, but no Safe.`)
-    const openKeys = await deps.store.openItemKeys(run.deploymentId, `${jobKeyOf(account)}/`)
-    const job: ListJob = { run, bundle, node, list, account, openKeys, deadlineMs, isUnique }
+    const job: ListJob = { run, bundle, node, list, account, deadlineMs, isPolled: isPolledBy(run, list) }
     let selection: RowSelection
     try {
       selection = await selectRows(deps, job)
     } catch (error) {
       if (!(error instanceof Fault)) throw error
       // A scheduled run’s other writes must not wait for this chain.
-      const mayWait = deps.clock.nowMs() < deadlineMs && (isUnique || content.settlements.length === 1)
+      const mayWait = deps.clock.nowMs() < deadlineMs && (!job.isPolled || content.settlements.length === 1)
       if (mayWait) return { waitReason: `The run waits until the Safe’s paid ids can be read. ${error.message}` }
       selection = await holdAllRows(deps, job, error)
       remarks.push(`The Safe’s paid ids could not be read. ${error.message}`)
     }
-    await storeRowItems(deps, job, selection)
+    await recordList(deps, job, selection)
     const { due, paid, records } = selection
     const held = selection.held.filter((row) => !isUncompared(row, records))
     const uncompared = selection.held.filter((row) => isUncompared(row, records))

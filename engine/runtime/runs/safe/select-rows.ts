@@ -8,7 +8,7 @@ import { intrinsicGas } from '../../../protocol/settle/payload/intrinsic-gas'
 import { batchOf, hashCalls, isMarkedDone, stateOfItem } from '../../../protocol/settle/safe-batch/batch'
 import { explainRowRevert } from '../../../protocol/settle/safe-batch/explain'
 import { fitRows, type HeldRow, holdRow, type Simulate, spend } from '../../../protocol/settle/safe-batch/fit-rows'
-import { jobKeyOf, parseRowKey } from '../../../protocol/settle/safe-batch/item-keys'
+import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { paymentIdOf } from '../../../workflow/compile/payment-id'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { chainOf, type RuntimeDeps } from '../../deps'
@@ -16,7 +16,7 @@ import { isPrepared, loadRun } from '../load'
 import { outcomeOf } from '../outcome'
 import { failureOf, loadSlotResults } from '../results/slot-results'
 import { claimSpellings, findRespelled, loadKnownIds } from './known-ids'
-import type { ListJob } from './list-job'
+import { type ListJob, paymentJobOf } from './list-job'
 import { readBudgets } from './read-budgets'
 import { type FinalRecord, readKeys } from './read-module'
 import { explainReusedIds } from './reused-ids'
@@ -27,14 +27,14 @@ export interface RowSelection {
   /** Paid as listed or marked as done, in a final block. */
   paid: AccountRow[]
   held: HeldRow[]
-  /** The used keys among those of the list and of the job’s open items. */
+  /** The used keys among those of the list and of the job’s unpaid payments. */
   records: ReadonlyMap<Hex, FinalRecord>
 }
 
 const CHANGED: RowRefusal = {
   code: 'safe_items_differ',
   message: 'The same id was used before with another recipient, amount or argument.',
-  remedy: 'Find that payment in the Safe’s history. List anything that is still owed under a new id.',
+  remedy: 'Find that payment in the deployment’s payments. List anything that is still owed under a new id.',
 }
 
 /** Whether a row’s id is paid, but the row has no calls to compare with that payment. It has an item, but does not count as unpaid. */
@@ -44,7 +44,7 @@ export const isUncompared = ({ key, calls }: AccountRow, records: RowSelection['
 const explainUncompared = ({ code, message }: RowRefusal): RowRefusal => ({
   code,
   message: `${message} Its id is already paid, but the row cannot be compared with that payment.`,
-  remedy: 'Do not pay it again. Find the payment in the Safe’s history, and correct the row or confirm the list in Safe calls.',
+  remedy: 'Do not pay it again. Find it in the deployment’s payments, and correct the row or confirm the list in Safe calls.',
 })
 
 /** Compares a list with the chain, and chooses the unpaid rows that fit and would succeed. @throws {Fault} if the chain cannot be read. */
@@ -53,8 +53,9 @@ export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSe
   const chain = chainOf(deps, account.chain)
   // Reports in flight are loaded before the head, so that one which is mined in between is not missed.
   const signed = await loadItemsInFlight(deps, job)
+  const unpaid = await deps.store.unpaidPayments(paymentJobOf(run, account))
   const head = await chain.head()
-  const keys = [...list.rows, ...signed, ...job.openKeys.flatMap((key) => parseRowKey(key) ?? [])].map(({ key }) => key)
+  const keys = [...list.rows, ...signed, ...unpaid].map(({ key }) => key)
   const { forwarder } = targetOf(job)
   const [records, budgets] = await Promise.all([
     readKeys(
@@ -107,7 +108,7 @@ export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSe
 
 /** Holds the rows of a list whose chain cannot be read. A source that is polled keeps listing the rows that earlier runs answer for. */
 export async function holdAllRows(deps: RuntimeDeps, job: ListJob, { code, remedy }: Fault): Promise<RowSelection> {
-  const known = new Set(job.isUnique ? [] : (await loadKnownIds(deps, job)).values())
+  const known = new Set(job.isPolled ? (await loadKnownIds(deps, job)).values() : [])
   const unread = { code, message: 'The chain did not show whether it is paid.', remedy }
   const held = job.list.rows
     .filter(({ id }) => id === undefined || !known.has(id))

@@ -1,19 +1,22 @@
-// A write with an `outcomePort` also says there what it has not paid. A schedule meets the same unpaid work in every run, so a failed
-// report is reported only by the run that opens its item, and a held row once for each kind of reason.
+// A write with an `outcomePort` also says there what it has not paid. A schedule meets the same unpaid work in every run, so each
+// payment is reported once for each cause.
 
 import { truncate } from '../../../../bricks/kit'
+import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import { listIds } from '../../../../bricks/kit/safe/summary'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import type { WriteResult } from '../../../protocol/attest/write-result'
-import { RUN_KINDS } from '../../../protocol/record/run-status'
+import { isHeldRowUnreported, isUnreported, withReport } from '../../../protocol/payments/claim-reports'
+import { isDone, type Payment } from '../../../protocol/payments/payment'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
-import { itemKeysOf, jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { jobKeyOf, repeatedKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { readShortfall } from '../../../protocol/settle/safe-batch/shortfall'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { outcomeOf } from '../outcome'
 import { failureOf, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
+import { isPolledBy, paymentJobOf } from './list-job'
 import { readItems } from './read-module'
 
 /** These limits keep a summary within a chat message. */
@@ -26,17 +29,30 @@ export interface DecidedSlot {
   result: WriteResult
 }
 
-/** Returns the start of the keys of the items for a step’s rows. Only a run that has read the step’s list reports them. */
-function rowPrefixOf({ bundle }: PreparedRun, { lists }: Pick<TailResult, 'lists'>, node: string): string | undefined {
+/** Returns the held rows of a step’s list that a run reports. Only a run that has read the list does. With `claim`, no later run will. */
+async function findRowsToReport(
+  { store, clock }: RuntimeDeps,
+  { run, bundle }: PreparedRun,
+  { lists }: Pick<TailResult, 'lists'>,
+  node: string,
+  claim: boolean,
+): Promise<Payment[]> {
   const account = lists?.has(node) && bundle.content.settlements.find((point) => point.node === node)?.account
-  return account ? `${jobKeyOf(account)}/row/` : undefined
+  if (!account) return []
+  const found: Payment[] = []
+  await store.changePayments(paymentJobOf(run, account), [], clock.nowMs(), (stored, activeRuns) =>
+    stored.map((row) => {
+      if (row.cause === null || !isHeldRowUnreported(row, run.id, activeRuns)) return row
+      found.push(row)
+      return claim ? withReport(row, row.cause, run.id) : row
+    }),
+  )
+  return found
 }
 
-/** Whether a row of a step’s list is held for a kind of reason that no run has reported. */
-export async function hasUnreportedRows({ store }: RuntimeDeps, loaded: PreparedRun, outcome: TailResult, node: string): Promise<boolean> {
-  const prefix = rowPrefixOf(loaded, outcome, node)
-  return prefix !== undefined && store.hasRowReports(loaded.run, prefix)
-}
+/** Whether a row of a step’s list is held for a cause that no run has reported. */
+export const hasUnreportedRows = async (deps: RuntimeDeps, loaded: PreparedRun, outcome: TailResult, node: string): Promise<boolean> =>
+  (await findRowsToReport(deps, loaded, outcome, node, false)).length > 0
 
 /** Adds to a write’s result the unpaid work that no earlier run has reported. @throws {Fault} if the chain cannot be read. */
 export async function withUnpaid(
@@ -50,8 +66,7 @@ export async function withUnpaid(
   if (port === undefined) return result
   const failures = (await Promise.all(decided.map((one) => describeFailure(deps, loaded, one)))).flat()
   // The rows are claimed after the chain is read, so that a run which cannot decide its write leaves them to later runs.
-  const prefix = rowPrefixOf(loaded, await outcomeOf(deps, loaded), node)
-  const rows = prefix === undefined ? [] : await deps.store.claimRowReports(loaded.run, prefix)
+  const rows = await findRowsToReport(deps, loaded, await outcomeOf(deps, loaded), node, true)
   const problems = [...failures, ...rows.map((row) => ({ ...row, reason: truncate(row.reason, MAX_REASON_LENGTH) }))]
   if (problems.length === 0) return result
   const more = problems.length - MAX_REASONS
@@ -68,14 +83,33 @@ async function describeFailure(deps: RuntimeDeps, loaded: PreparedRun, { slot, r
   const { report, review } = slot
   const batch = batchOf(report)
   if (!batch || result.kind === 'delivered' || (result.kind === 'nothing_due' && !review?.mismatch)) return []
-  const isUnique = RUN_KINDS[loaded.run.kind].hasOwnInput
-  const key = itemKeysOf({ chain: report.chain, batch, open: review?.open, isUnique, isRepeated: true }, [])?.key
-  if (!isUnique && key !== undefined && (await deps.store.hadOpenItem(loaded.run, key))) return []
   const remedy = failureOf(slot)?.remedy ?? ''
-  if (result.kind === 'nothing_due') return [{ reason: result.reason, remedy }]
-  if (!isKeyed(batch)) return [{ reason: `The calls were not made. ${result.reason}`, remedy }]
+  const reason = result.kind === 'nothing_due' ? result.reason : await describeUnpaid(deps, loaded, slot, batch, result.reason)
+  return (await claimFailure(deps, loaded, slot, batch)) ? [{ reason, remedy }] : []
+}
+
+async function describeUnpaid(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult, batch: SafePayload, reason: string) {
+  if (!isKeyed(batch)) return `The calls were not made. ${reason}`
   // Other runs may have paid some of the report’s items.
   const [{ items }, { ids }] = await Promise.all([readItems(chainOf(deps, report.chain), batch), loadBatchNames(deps, loaded, report.slot)])
   const unpaid = items.flatMap(({ key, state }) => (state === 'unused' ? (ids.get(key) ?? key) : []))
-  return [{ reason: `${unpaid.length > 0 ? `Not paid: ${listIds(unpaid)}. ` : ''}${result.reason}`, remedy }]
+  return `${unpaid.length > 0 ? `Not paid: ${listIds(unpaid)}. ` : ''}${reason}`
+}
+
+/** Returns whether a run reports the failure of a report. It does unless an earlier run has reported the same cause for all its payments. */
+async function claimFailure(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult, batch: SafePayload): Promise<boolean> {
+  const { run } = loaded
+  const { chain, node } = slot.report
+  if (!isPolledBy(run, (await outcomeOf(deps, loaded)).lists?.get(node))) return true
+  const job = paymentJobOf(run, { ...batch, chain })
+  if (!isKeyed(batch)) return !(await deps.store.hadOpenItem(run, repeatedKeyOf(jobKeyOf(job))))
+  const cause = failureOf(slot)?.code ?? slot.review?.mismatch?.code ?? slot.state
+  const keys = new Set(batch.items.map(({ key }) => key))
+  const isOfReport = (row: Payment) => keys.has(row.key) && !isDone(row)
+  const rows = await deps.store.changePayments(job, [], deps.clock.nowMs(), (stored) =>
+    stored.map((row) => (isOfReport(row) && isUnreported(row, cause, run.id) ? withReport(row, cause, run.id) : row)),
+  )
+  const unpaid = rows.filter(isOfReport)
+  // A report that an earlier release has signed has no rows.
+  return unpaid.length === 0 || unpaid.some((row) => isUnreported(row, cause, run.id))
 }
