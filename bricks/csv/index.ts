@@ -8,7 +8,7 @@ import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
 import { type CsvConfig, csvConfig } from './config'
 import { foldText } from './header'
-import { readPayRows } from './pay-rows'
+import { findOpenEnd, readPayRows } from './pay-rows'
 import { selectFromTable } from './select'
 import { readTable } from './table'
 
@@ -141,6 +141,8 @@ const newest: Brick = {
     ...fourth.data,
     readPayRows: (config, text, facts, explain) =>
       readPayRows(documentText(text), csvConfig.parse(config), { ...ROW_RULES, itemUses: [], explain }, facts).value,
+    findOpenEnd: (config, text, paidFields) =>
+      findOpenEnd(documentText(text), csvConfig.parse(config), { ...ROW_RULES, itemUses: [], explain() {} }, paidFields),
   },
   execute(context) {
     const { config, inputs } = context

@@ -3,7 +3,7 @@ import { looksNumeric } from '../kit/confirmed/read-value'
 import type { PaymentFacts } from '../kit/definition/execute'
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
-import { ROW_NOTES } from '../kit/pay-list/cells'
+import { type OpenEnd, ROW_NOTES } from '../kit/pay-list/cells'
 import { isCurrencyName } from '../kit/pay-list/currency'
 import type { Reading } from '../kit/releases/reader-rules'
 import { readRowTimes } from '../kit/tables/row-times'
@@ -46,8 +46,7 @@ export function readPayRows(
   const filters = Object.entries(config.where).map(([name, text]) => ({ name, text: text.trim(), at: findColumn(table, name) }))
   const used = [...paid, ...filters.map(({ at }) => at)]
   const readers = table.columns.map((_, at) => documentNumberReader(config.decimalMark, marksOf(table, at), reading))
-  const endsWithCurrency = isCurrencyName(table.columns.at(-1) ?? '')
-  const unterminated = /[\r\n"]\s*$/.test(file.slice(-100)) ? undefined : body.at(-1)
+  const unterminated = isTerminated(file) ? undefined : body.at(-1)
   const hasShortRows = table.rows.some(
     (row) => row !== unterminated && row.cells.length < table.columns.length && row.cells.length > Math.max(...paid),
   )
@@ -65,10 +64,7 @@ export function readPayRows(
     const problem = damage ?? (respelled && `Row ${number} has “${cells[respelled.at]}” in “${respelled.name}”, not “${respelled.text}”.`)
     const converted = names.map((name, at) => ({ name, at, ...convert(cells[at] ?? '', readers[at], paid.includes(at)) }))
     const written = converted.flatMap(({ name, at, original }) => (original && paid.includes(at) ? [[name, original]] : []))
-    const lacksCurrency = endsWithCurrency && cells.at(-1) === ''
-    // An address that is cut off is no longer valid.
-    const isOpen =
-      row === unterminated && (lacksCurrency || used.includes(cells.length - 1)) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
+    const isOpen = row === unterminated && mayBeCutOff(row, table.columns, used)
     const added: Record<string, Json> = {
       ...(written.length > 0 && { [ROW_NOTES.written]: Object.fromEntries(written) }),
       ...(problem && { [ROW_NOTES.problem]: problem }),
@@ -79,6 +75,32 @@ export function readPayRows(
   })
   const times = config.timeColumn ? timesIn(table, findTimeColumns(table, config.timeColumn)) : undefined
   return { value: read.map(({ json }) => json), ...(times && { time: readRowTimes(read, times, config.dateOrder, reading.explain) }) }
+}
+
+const isTerminated = (file: string): boolean => /[\r\n"]\s*$/.test(file.slice(-100))
+
+/** Whether a cut in a row’s last cell could change its payment unnoticed. An address that is cut off is no longer valid. */
+function mayBeCutOff({ cells }: CsvRecord, columns: readonly string[], used: readonly number[]): boolean {
+  const lacksCurrency = isCurrencyName(columns.at(-1) ?? '') && cells.at(-1) === ''
+  return (lacksCurrency || used.includes(cells.length - 1)) && !/^0x[\da-f]{40}$/i.test(cells.at(-1) ?? '')
+}
+
+/**
+ * Returns the end of a file without a last line break, if any of its rows would be held as the last one. The row that is last today may
+ * be a draft or a total.
+ * @throws {Fault} `not_csv`, `column_missing`, `text_too_large`.
+ */
+export function findOpenEnd(file: string, config: CsvConfig, reading: Reading, paidFields: readonly string[]): OpenEnd | undefined {
+  const { body, ...split } = splitTable(file, config, reading)
+  const last = body.at(-1)
+  // A closing quote shows that a cell is complete, but many programs quote only some cells.
+  const [, ...lines] = file.split(/[\r\n]+/)
+  const quotesEveryRow = lines.every((line) => line.trimEnd().endsWith('"'))
+  if (!last || /[\r\n]\s*$/.test(file.slice(-100)) || quotesEveryRow) return undefined
+  const table = { ...split, rows: body }
+  const used = [...paidFields, ...Object.keys(config.where)].map((name) => findColumn(table, name))
+  if (!body.some((row) => row.cells.length >= last.cells.length && mayBeCutOff(row, table.columns, used))) return undefined
+  return { column: table.columns[last.cells.length - 1] ?? '', cell: last.cells.at(-1) ?? '' }
 }
 
 /** A filter such as `@.status != "cancelled"` passes every row that lacks its field. */

@@ -66,7 +66,7 @@ const jsonSelect = defineBrick({
       const query = compilePath(path)
       // A single match is no list, so the items that were tested are not the rows of the result.
       const absent = query.absentFields().map(({ keys, ...field }) => (keys && take === 'all' ? { ...field, keys } : field))
-      return { text: path, fields: query.filteredFields(), absent }
+      return { text: path, fields: query.filteredFields(), absent, readsOnlyFields: take === 'all' && query.selectsItemsByName() }
     },
     previewSelection: (config, json) => select(asJson(json), config, PREVIEW).value,
     outputName: ({ path }) => pathName(path),

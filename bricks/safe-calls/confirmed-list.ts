@@ -1,8 +1,10 @@
 import type { Brick, ConfigIssue } from '../kit'
+import { LOCAL_CHAIN } from '../kit/chains/chain-id'
 import { payRowChecker } from '../kit/pay-list/check-rows'
 import { findOutdated } from '../kit/pay-list/reads'
 import type { ListColumns, PayList } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
+import { TEST_TOKEN_ADDRESS } from '../kit/safe/test-token'
 import type { RoundSettings, SafeCallsV2Config } from './config'
 import { maxItemsOf } from './gas'
 import { LIST_PORT, readableCalls, valuesTakenBy } from './listed-calls'
@@ -21,20 +23,26 @@ const rowArguments = (config: SafeCallsV2Config) =>
         field: source.field,
         decimals,
         token,
+        isSpent: call.spends?.amount === argument,
         isAddress: shape.kind === 'address',
         path: ['calls', call.index, ...setting.split('.')],
       }
     }),
   )
 
+/** What differs between the versions that pay a list row by row. */
+export type ListRules = Pick<PayList, 'checksAssets' | 'dropsUnreadFields' | 'countsPayments'>
+
 /** Describes how the settings read a row. */
-export function payListOf(config: SafeCallsV2Config & RoundSettings): PayList {
+export function payListOf(config: SafeCallsV2Config & RoundSettings): Omit<PayList, keyof ListRules> {
   const { chain, confirmedList, caseSensitiveIds, optionalFields = [] } = config
   const all = rowArguments(config)
   const id = readItemField(config.idField)
   const amounts = all.flatMap(({ field, token, decimals }) => (decimals === undefined ? [] : { field, token, decimals }))
   const fields = all.flatMap(({ field, decimals }) => (decimals === undefined ? field : []))
   const { field: roundField, input: roundPort } = roundSourceOf(config) ?? {}
+  const paid = all.find(({ decimals }) => decimals !== undefined)
+  const isTestToken = chain === LOCAL_CHAIN && paid?.token === TEST_TOKEN_ADDRESS
   return {
     port: LIST_PORT,
     reads: { chain, id, fields: roundField ? [...fields, roundField] : fields, amounts },
@@ -43,6 +51,7 @@ export function payListOf(config: SafeCallsV2Config & RoundSettings): PayList {
     confirmed: confirmedList && caseSensitiveIds ? { ...confirmedList, idCase: 'mixed' } : confirmedList,
     optionalFields,
     rowsPerReport: maxItemsOf(config),
+    isStandIn: isTestToken || !paid?.isSpent,
   }
 }
 
@@ -61,10 +70,10 @@ export function columnSettings(config: SafeCallsV2Config, chosen: ListColumns) {
 }
 
 /** Returns the check of one item against the confirmation, which gives the item with plain amounts, or throws a `Fault`. */
-export function itemChecker(config: SafeCallsV2Config, items: readonly Typed[]): (item: Typed) => Typed {
+export function itemChecker(config: SafeCallsV2Config, rules: ListRules, items: readonly Typed[]): (item: Typed) => Typed {
   const check = payRowChecker(
     items.map(({ value }) => value),
-    payListOf(config),
+    { ...payListOf(config), ...rules },
   )
   return (item) => ({ ...item, value: check(item.value) })
 }
@@ -98,7 +107,8 @@ export const confirmationCodes: NonNullable<Brick['codes']> = {
   },
   currency_differs: {
     title: 'A row is in another currency',
-    cause: 'The row’s sign, code or currency column is not the confirmed currency. Amounts are never converted. The other rows are paid.',
+    cause:
+      'The row’s sign, code or currency column is not the confirmed currency, or the row is for another token, the chain’s coin or an NFT. Amounts are never converted. The other rows are paid.',
     remedy: 'Correct the row, or pay it with another job. If the token is in this currency, confirm the list with it.',
   },
   amount_format: {

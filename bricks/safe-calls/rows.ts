@@ -6,7 +6,7 @@ import { readItemField } from '../kit/safe/argument-source'
 import { idInRound } from '../kit/safe/round-id'
 import { foldId, respelledRefusal } from '../kit/safe/spelling'
 import type { SafeCallsV2Config } from './config'
-import { itemChecker } from './confirmed-list'
+import { itemChecker, type ListRules, payListOf } from './confirmed-list'
 import { canonicalId, hashName } from './item-id'
 import { encodeCall, listOf, naming, textOf } from './items'
 import { type ListedCall, readCalls } from './listed-calls'
@@ -21,12 +21,14 @@ export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inpu
  * kept once, except in a round, and one that pays zero is left out.
  * @throws {Fault} if the input is not a list, or if no row has an id, which points to a wrong setting.
  */
-export function readRows(context: RowContext): AccountRow[] {
+export function readRows(context: RowContext, rules: ListRules): AccountRow[] {
   const calls = readCalls(context.config)
   const items = listOf(context)
-  const check = itemChecker(context.config, items)
+  const check = itemChecker(context.config, rules, items)
   const round = roundOfInput(context)
-  const rows = items.map((item, index) => readRow({ ...context, round }, calls, item, index, check))
+  const listed = items.map((item, index) => readRow({ ...context, round }, calls, item, index, check))
+  const { columns } = payListOf(context.config)
+  const rows = rules.checksAssets && columns.id === columns.recipient ? separateOtherAssets(listed) : listed
   const refusal = rows.every(({ id }) => id === undefined) ? rows[0]?.refusal : undefined
   if (refusal) throw new Fault(refusal.code, refusal.message, { remedy: refusal.remedy })
   // An id in a round has only one spelling.
@@ -35,6 +37,16 @@ export function readRows(context: RowContext): AccountRow[] {
 }
 
 const isDue = ({ refusal, calls }: AccountRow): boolean => refusal !== undefined || calls.length > 0
+
+/** A recipient may be listed once for each asset. The rows in other assets then lose their id, so that they do not hold up the one in ours. */
+function separateOtherAssets(rows: readonly AccountRow[]): AccountRow[] {
+  const isOther = ({ refusal }: AccountRow) => refusal?.code === 'currency_differs'
+  const ownIds = new Set(rows.filter((row) => !isOther(row)).map(({ id }) => id))
+  return rows.map((row) => {
+    const { id, ...withoutId } = row
+    return isOther(row) && ownIds.has(id) ? { ...withoutId, key: zeroHash } : row
+  })
+}
 
 /** Any fault in here refuses this row alone. */
 function readRow(

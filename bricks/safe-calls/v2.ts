@@ -1,10 +1,11 @@
-import { defineBrick, type SettleCall, type SettleContext } from '../kit'
+import { defineBrick, type SettleCall, type SettleContext, type SettleSpec } from '../kit'
 import type { AccountList, AccountRow } from '../kit/definition/account'
+import type { DataTraits } from '../kit/definition/data'
 import { encodeSafePayload } from '../kit/safe/payload'
 import { summarizeItems } from '../kit/safe/summary'
 import { accountOf } from './account'
 import { type SafeCallsV2Config, safeCallsV2Config } from './config'
-import { checkConfirmation, columnSettings, confirmationCodes, payListOf } from './confirmed-list'
+import { checkConfirmation, columnSettings, confirmationCodes, type ListRules, payListOf } from './confirmed-list'
 import { shared, singleReport } from './definition'
 import { describeRow } from './describe'
 import { maxItemsOf, reportGas } from './gas'
@@ -28,28 +29,34 @@ export default defineBrick({
   },
   check: (context) => [...(shared.check?.(context) ?? []), ...checkConfirmation(context.config)],
   codes: { ...shared.codes, ...confirmationCodes },
-  data: {
-    payList: (config) => (config.forEach ? payListOf(config) : undefined),
-    columnSettings,
-    previewRows: (config, rows, filterFields = []) =>
-      readRows({ config, inputs: { [LIST_PORT]: rows, [ROUND_PORT]: 'this round' }, inputTypes: {}, filterFields }),
-  },
-  settle: {
-    ...singleReport,
-    paydayInput,
-    outcomePort: 'summary',
-    items: (context) => payableItems(context).map(({ id, key }) => ({ ...(id !== undefined && { id }), key })),
-    assumeDelivered: (context) =>
-      summarizeItems(
-        payableItems(context).flatMap(({ id }) => id ?? []),
-        [],
-      ),
-    call: (context) => (context.config.forEach ? payList(context) : singleReport.call(context)),
-  },
+  ...payingRows({ checksAssets: false, dropsUnreadFields: false, countsPayments: false }),
 })
 
-const payableItems = (context: RowContext) =>
-  context.config.forEach ? readRows(context).filter(({ refusal }) => !refusal) : encodeItems(context)
+/** Returns the parts of a definition that pay a list row by row. */
+export function payingRows(listRules: ListRules): { data: DataTraits<SafeCallsV2Config>; settle: SettleSpec<SafeCallsV2Config> } {
+  const payableItems = (context: RowContext) =>
+    context.config.forEach ? readRows(context, listRules).filter(({ refusal }) => !refusal) : encodeItems(context)
+  return {
+    data: {
+      payList: (config) => (config.forEach ? { ...payListOf(config), ...listRules } : undefined),
+      columnSettings,
+      previewRows: (config, rows, filterFields = []) =>
+        readRows({ config, inputs: { [LIST_PORT]: rows, [ROUND_PORT]: 'this round' }, inputTypes: {}, filterFields }, listRules),
+    },
+    settle: {
+      ...singleReport,
+      paydayInput,
+      outcomePort: 'summary',
+      items: (context) => payableItems(context).map(({ id, key }) => ({ ...(id !== undefined && { id }), key })),
+      assumeDelivered: (context) =>
+        summarizeItems(
+          payableItems(context).flatMap(({ id }) => id ?? []),
+          [],
+        ),
+      call: (context) => (context.config.forEach ? payList(context, listRules) : singleReport.call(context)),
+    },
+  }
+}
 
 /** The rows that repeat an id in a round share one refusal and all their calls, so the first stands for them. */
 function firstOfEachId(rows: readonly AccountRow[]): AccountRow[] {
@@ -57,10 +64,10 @@ function firstOfEachId(rows: readonly AccountRow[]): AccountRow[] {
   return rows.filter((row) => row.id === undefined || firsts.get(row.id) === row)
 }
 
-function payList(context: SettleContext<SafeCallsV2Config>): SettleCall {
+function payList(context: SettleContext<SafeCallsV2Config>, listRules: ListRules): SettleCall {
   const { config, inputTypes, constants = {}, run } = context
   const { safe, job, rules } = accountOf({ config, inputs: inputTypes, constants })
-  const rows = readRows(context)
+  const rows = readRows(context, listRules)
   const round = roundOfInput(context)
   const list: AccountList = {
     rows: roundSourceOf(config) ? firstOfEachId(rows) : rows,

@@ -1,3 +1,4 @@
+import type { OpenEnd } from '../pay-list/cells'
 import type { FilterField } from '../pay-list/filters'
 import type { ListColumns, ListRounds, PayList } from '../pay-list/schema'
 import type { Value } from '../types/values'
@@ -54,6 +55,8 @@ export interface DataTraits<Config> {
   previewRows?(config: Config, rows: Value[], filterFields?: readonly FilterField[]): AccountRow[]
   /** For bricks that parse a file: its rows, as the brick that pays them would get them. @throws {Fault} */
   readPayRows?(config: Config, text: string, facts: PaymentFacts, explain: (note: string) => void): Value | undefined
+  /** For such a brick: the file’s end, if a payment of these fields would doubt it. The filters do not matter. @throws {Fault} */
+  findOpenEnd?(config: Config, text: string, paidFields: readonly string[]): OpenEnd | undefined
   /** For bricks that select from JSON: what a run selects, for the preview of a pay list. @throws {Fault} */
   previewSelection?(config: Config, json: Value): Value | undefined
   /** The text format that the brick parses. */

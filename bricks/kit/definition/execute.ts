@@ -26,6 +26,8 @@ export interface ItemFilter {
   text: string
   /** The fields that it reads from an item, by their exact names. */
   fields: readonly string[]
+  /** Whether the brick outputs whole items of its input list, and looks at nothing but `fields`. */
+  readsOnlyFields?: boolean
   /** The fields whose absence lets an item pass. A fix writes their `stricter` condition to the setting `path`. */
   absent: readonly AbsentField[]
 }

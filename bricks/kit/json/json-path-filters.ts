@@ -1,4 +1,5 @@
 import { type JSONPathNode, type JSONPathQuery, type JSONValue, jsonpath } from 'json-p3'
+import { filtersIn, keysOf, queriesIn, readsRoot } from './json-path-conditions'
 
 const { InfixExpression, LogicalExpression, NumberLiteral, RelativeQuery, StringLiteral } = jsonpath.expressions
 const { FilterQuery, FunctionExtension, PrefixExpression } = jsonpath.expressions
@@ -46,6 +47,14 @@ export function findUndecidedField(filter: Filter, list: JSONPathNode, item: JSO
 /** Returns the fields that a query’s filters read from an item. For `@.a.b`, that is `a`. */
 export function filteredFieldsOf({ segments }: JSONPathQuery): string[] {
   return segments.flatMap(({ selectors }) => selectors.flatMap((each) => (each instanceof FilterSelector ? fieldsIn(each.expression) : [])))
+}
+
+/** Whether a query selects whole items of a list, and its filters read them only by the names of their fields. */
+export function selectsItemsByName({ segments }: JSONPathQuery): boolean {
+  const [only, other] = segments
+  if (!only || other || only.toString().startsWith('..')) return false
+  const tests = filtersIn(only).map(({ expression }) => expression.expression)
+  return tests.every((test) => !readsRoot(test) && queriesIn(test).every((query) => typeof keysOf(query)[0] === 'string'))
 }
 
 function fieldsIn(expression: Expression): string[] {

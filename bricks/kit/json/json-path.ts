@@ -4,7 +4,7 @@ import { Fault } from '../fault'
 import { suggestJsonPath } from '../fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
 import { type AbsentField, absentFieldsOf } from './json-path-absent'
-import { filteredFieldsOf } from './json-path-filters'
+import { filteredFieldsOf, selectsItemsByName } from './json-path-filters'
 import { type PathGap, queryWithGaps } from './json-path-gaps'
 import { keysOf } from './key-order'
 
@@ -24,6 +24,8 @@ export interface CompiledPath {
   selectWithGaps(value: Json): (PathMatch | PathGap)[]
   /** Returns the fields that the query’s filters read from an item. */
   filteredFields(): string[]
+  /** Whether the query selects whole items of a list, and looks at nothing but those fields. */
+  selectsItemsByName(): boolean
   /** Returns the fields whose absence lets an item pass one of those filters. */
   absentFields(): AbsentField[]
 }
@@ -76,6 +78,7 @@ function bind(path: string): CompiledPath {
         'gap' in entry ? entry : { value: valueAt(value, entry.location), location: entry.location },
       ),
     filteredFields: () => filteredFieldsOf(query),
+    selectsItemsByName: () => selectsItemsByName(query),
     absentFields: () => absentFieldsOf(query, path, (item, evaluate) => run(item, Object.keys, evaluate)),
   }
 }

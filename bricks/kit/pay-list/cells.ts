@@ -14,6 +14,12 @@ export const ROW_NOTES = {
   endsIn: '$endsIn',
 } as const
 
+/** The last cell of a file that ends without a line break. */
+export interface OpenEnd {
+  column: string
+  cell: string
+}
+
 const own = (value: Json | undefined, key: string): Json | undefined =>
   value !== undefined && isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined
 

@@ -1,12 +1,10 @@
-import { zeroAddress } from 'viem'
 import { Fault } from '../fault'
 import type { Json } from '../json/json'
 import { lowerCase, upperCase } from '../standards/unicode/mappings'
 import { truncate } from '../truncate'
 import { amountReader } from './amounts'
-import { cellOf, fieldsIn, originalOf, ROW_NOTES, withCell, writtenCell } from './cells'
-import { assumedCurrency, currencyFieldsIn, isAccepted, signOf } from './currency'
-import { fieldsRead, findOutdated } from './reads'
+import { cellOf, originalOf, ROW_NOTES, withCell, writtenCell } from './cells'
+import { currencyChecker } from './check-currency'
 import type { ConfirmedList, PayList } from './schema'
 
 /**
@@ -58,61 +56,4 @@ function checkId(row: Json, field: string, idCase: ConfirmedList['idCase']): voi
         remedy: 'Write the id as before. If it is a new id, confirm the list again, with ids in mixed case.',
       },
     )
-}
-
-/** Returns a row’s own name for a confirmed field, which may have changed its letter case. */
-function nameIn(row: Json, field: string): string {
-  if (cellOf(row, field) !== undefined) return field
-  const [only, other] = fieldsIn(row).filter((name) => lowerCase(name) === lowerCase(field))
-  return only !== undefined && other === undefined ? only : field
-}
-
-/** Returns the fields of a row that count as its currency. */
-export function currencyFieldsOf(row: Json, reads: PayList['reads'], { currencyField, ignoredFields = [] }: CurrencyFields): string[] {
-  const stated = currencyField === undefined ? [] : [nameIn(row, currencyField)]
-  const others = [...ignoredFields.map((field) => nameIn(row, field)), ...fieldsRead(reads), ...stated]
-  return [...stated, ...currencyFieldsIn(row).filter((field) => !others.includes(field))]
-}
-
-type CurrencyFields = Pick<ConfirmedList, 'currencyField' | 'ignoredFields'>
-
-/** Returns the signs and codes that a row has for its first token. That token’s own address is always right, and is left out. */
-export function currenciesOf(row: Json, reads: PayList['reads'], fields: CurrencyFields): string[] {
-  const token = reads.amounts[0]?.token
-  if (token === undefined) return []
-  return [
-    ...currencyFieldsOf(row, reads, fields).map((field) => writtenCell(row, field) ?? ''),
-    ...reads.amounts.flatMap((amount) => (amount.token === token ? signOf(row, amount.field) : [])),
-  ].filter((text) => text !== '' && !isAccepted(text, [token]))
-}
-
-function currencyChecker(rows: readonly Json[], list: PayList): (row: Json) => void {
-  const { reads, confirmed } = list
-  const [first] = reads.amounts
-  if (!first) return () => {}
-  const outdated = findOutdated(list)
-  const named = (row: Json) => currenciesOf(row, reads, confirmed ?? {})
-  const accepted = outdated ? [] : (confirmed?.currency ?? (first.token === zeroAddress ? [] : assumedCurrency(rows.map(named))))
-  const expected = outdated
-    ? `${outdated} since the list was confirmed`
-    : confirmed
-      ? `the list was confirmed ${accepted.length > 0 ? `in ${accepted.join(' or ')}` : 'without a currency'}`
-      : 'nobody has confirmed that as the token’s currency'
-  const refuse = (message: string) =>
-    new Fault('currency_differs', message, {
-      remedy:
-        'Amounts are never converted. Correct the row, or pay it with another job. If the token is in this currency, confirm the list in Safe calls.',
-    })
-  return (row) => {
-    const field = confirmed?.currencyField
-    if (field !== undefined && !writtenCell(row, nameIn(row, field))) throw refuse(`It has no currency in the confirmed field “${field}”.`)
-    const other = named(row).find((text) => !isAccepted(text, accepted))
-    if (other !== undefined) throw refuse(`It is in “${truncate(other, 42)}”, but ${expected}.`)
-    // A list has one currency, which cannot be that of two assets.
-    const second = reads.amounts.find(
-      (amount) => signOf(row, amount.field) !== '' && !reads.amounts.some((one) => one.token === first.token && one.field === amount.field),
-    )
-    if (second)
-      throw refuse(`Its “${second.field}” is in “${signOf(row, second.field)}”, but an amount of a second asset must be a plain number.`)
-  }
 }

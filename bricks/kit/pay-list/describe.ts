@@ -21,5 +21,7 @@ export function describeConfirmedList(confirmed: ConfirmedList, isInRounds = fal
     decimalMark && `Amounts have a decimal ${decimalMark}${confirmed.thousandsSeparator ? ' and thousands separators' : ''}.`,
     idCase !== 'mixed' && `An id that is not in ${idCase} case is refused.`,
     confirmed.endsWithoutLineBreak && 'The file ends without a line break, so a run cannot tell if its last cell is cut off.',
+    confirmed.payments !== undefined &&
+      `Costs are estimated for ${confirmed.payments} ${confirmed.payments === 1 ? 'payment' : 'payments'} in a run.`,
   ].filter((sentence) => typeof sentence === 'string')
 }

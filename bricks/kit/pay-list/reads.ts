@@ -7,7 +7,7 @@ export const fieldsRead = ({ id, fields, amounts }: PayList['reads']): string[] 
 export const isInRounds = (rounds: ListRounds | undefined): boolean => rounds !== undefined && rounds.namedBy !== 'none'
 
 /** Says what has changed in the settings since the list was confirmed, as in “the token has changed”. */
-export function findOutdated({ reads, confirmed }: PayList): string | undefined {
+export function findOutdated({ reads, confirmed }: Pick<PayList, 'reads' | 'confirmed'>): string | undefined {
   const differs = (partOf: (side: PayList['reads']) => unknown) =>
     confirmed !== undefined && JSON.stringify(partOf(confirmed)) !== JSON.stringify(partOf(reads))
   if (differs(({ id, fields, amounts }) => [id, fields, amounts.map((amount) => amount.field)])) return 'the columns have changed'

@@ -37,7 +37,16 @@ export const confirmedListSchema = z.strictObject({
   endsWithoutLineBreak: flag,
 })
 
-export type ConfirmedList = z.output<typeof confirmedListSchema>
+/** The confirmation in version 3 of Safe calls. Released nodes refuse the further member in version 2. */
+export const countedListSchema = confirmedListSchema.extend({
+  /** How many rows the confirmed list paid. Only estimates of the cost read it. */
+  payments: z.int().min(1).exactOptional(),
+})
+
+export type ConfirmedList = z.output<typeof countedListSchema>
+
+/** What a confirmation says about the columns that are named like a currency. */
+export type CurrencyFields = Pick<ConfirmedList, 'currencyField' | 'ignoredFields'>
 
 /** The fields of a row that a person picks. A recipient or amount that does not come from the row has none. */
 export type ListColumns = Partial<Record<'id' | 'recipient' | 'amount', string | undefined>>
@@ -64,4 +73,12 @@ export interface PayList {
   /** The fields of filters that good rows may lack. */
   optionalFields: readonly string[]
   rowsPerReport: number
+  /** Whether the rows may name the paid asset by another address: it is the local test token, or the contract of a function. */
+  isStandIn: boolean
+  /** Whether every asset column of a row is checked. Otherwise, only the currency is, and an empty cell passes. */
+  checksAssets: boolean
+  /** Whether a list that is too large for the agreement loses the fields that nothing reads. */
+  dropsUnreadFields: boolean
+  /** Whether the confirmation has `payments`. */
+  countsPayments: boolean
 }

@@ -1,4 +1,4 @@
-import { type HttpReply, type HttpRequest, type PortValues, plainValues, type Value } from '../../../bricks/kit'
+import { Fault, type HttpReply, type HttpRequest, type PortValues, plainValues, type Value } from '../../../bricks/kit'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { intermittentValuesOf } from '../evaluate/availability'
@@ -11,7 +11,7 @@ import { chainOverHttp } from './chain-reads'
 import { recordExchanges } from './exchanges'
 import type { Exchange, ObservationBody, SettledRead } from './observation'
 import { permitOnly } from './permit'
-import { checkVoteSize, maxVoteBytesOf } from './vote'
+import { fitVote } from './vote'
 import { exchangesHash, type Hex, inputHash, stateHash } from './witness'
 
 /** What one worker needs to make its observation. */
@@ -77,9 +77,9 @@ export async function observe({
     const trace = step.part === 'frontier' ? traces[step.id] : undefined
     if (idle.has(step.id) && intermittentValuesOf(steps, catalogue).has(step.id)) values[step.id] = {}
     if (trace?.state !== 'ok') continue
-    const fault = checkVoteSize(trace.inputs, maxVoteBytesOf(steps, catalogue))
-    if (fault) traces[step.id] = { ...trace, state: 'fault', fault: fault.toJSON() }
-    else values[step.id] = trace.inputs
+    const vote = fitVote(trace.inputs, step, bundle.content, catalogue)
+    if (vote instanceof Fault) traces[step.id] = { ...trace, state: 'fault', fault: vote.toJSON() }
+    else values[step.id] = vote
   }
   const body: ObservationBody = {
     run,

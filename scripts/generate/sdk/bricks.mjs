@@ -50,7 +50,10 @@ export function renderSdkBricks(bricks, tools) {
   const catalogue = `${BRICKS_DOCS}export const bricks: Bricks = {\n${factories.join('')}}\n`
   const confirmed = bricks.map((brick) => tools.settingsSchema(brick).properties?.confirmed).find(Boolean)
   interfaces.push(`${CONFIRMED_DOCS}export interface Confirmed ${typeOfSchema(confirmed)}\n`)
-  const list = bricks.map((brick) => tools.settingsSchema(brick).properties?.confirmedList).find(Boolean)
+  const list = bricks
+    .toSorted((a, b) => b.version - a.version)
+    .map((brick) => tools.settingsSchema(brick).properties?.confirmedList)
+    .find(Boolean)
   interfaces.push(`/** The setting \`confirmedList\` of Safe calls. */\nexport interface ConfirmedList ${typeOfSchema(list)}\n`)
   return [HEADER, catalogue, `export interface Bricks {\n${members.join('')}}\n`, ...interfaces].join('\n')
 }

@@ -152,8 +152,9 @@ export const valueCodes: CodeGroup = {
     vote_too_large: {
       title: 'The value is too large for consensus',
       cause:
-        'A worker’s input to an Agree brick exceeds 64 KB. The size is limited because every worker receives the values of all the others.',
-      remedy: 'Extract the data that you need with JSON select, or agree on a Hash of the value.',
+        'A worker’s input to an Agree brick exceeds 64 KB, or 384 KB in a workflow that pays a list. The size is limited because every worker receives the values of all the others.',
+      remedy:
+        'Extract the data that you need with JSON select, or agree on a Hash of the value. From a pay list, remove the paid rows, or filter them out before the agreement.',
     },
     input_missing: {
       title: 'Missing input value',

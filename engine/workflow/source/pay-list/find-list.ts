@@ -23,6 +23,8 @@ export interface ListInGraph extends Payer {
   readers: ReaderInGraph[]
   /** The one that takes the rows from a response. Without it, the response is the list. */
   reader: ReaderInGraph | undefined
+  /** The agree brick that the list passes, and how many of the readers come after it. */
+  agreement: { id: string; laterReaders: number } | undefined
   /** The enabled bricks of the graph that have valid settings. */
   steps: PlanSteps
 }
@@ -63,11 +65,13 @@ function traceBack(graph: Graph, catalogue: Catalogue, input: PortRef): Omit<Lis
   const readers: ReaderInGraph[] = []
   const seen = new Set<string>()
   let origin: PortRef | undefined
+  let agreement: ListInGraph['agreement']
   for (let from = wiredTo(input.node, [input.port]); from && !seen.has(from.node); from = wiredTo(from.node, ['value', 'json'])) {
     const id = from.node
     seen.add(id)
     const node = graph.nodes.find((each) => each.id === id)
     const brick = node && findBrick(catalogue, node.brick, node.version)
+    if (brick?.kind === 'agree') agreement = { id, laterReaders: readers.length }
     if (brick?.kind === 'agree' || brick?.kind === 'flow' || brick?.flow?.checksAge) continue
     origin ??= from
     const reader = findReader(graph, id)
@@ -76,5 +80,5 @@ function traceBack(graph: Graph, catalogue: Catalogue, input: PortRef): Omit<Lis
     readers.push(reader)
     if (reader.format === 'csv') break
   }
-  return { origin, readers, reader: readers.find(({ format }) => format === 'csv') ?? readers[0] }
+  return { origin, agreement, readers, reader: readers.find(({ format }) => format === 'csv') ?? readers[0] }
 }

@@ -2,6 +2,7 @@ import { type Brick, Fault, type Json } from '../../../../bricks/kit'
 import { formatPath } from '../../../../bricks/kit/confirmed/path'
 import { isJsonObject } from '../../../../bricks/kit/json/json-fields'
 import { parseResponse, startsLikeJson } from '../../../../bricks/kit/json-text/parse-response'
+import type { OpenEnd } from '../../../../bricks/kit/pay-list/cells'
 import { documentText } from '../../../../bricks/kit/text-fields'
 import { sniffFormat } from '../../../../bricks/kit/text-format'
 import { type Catalogue, findBrick, newestBrick } from '../../compile/catalogue'
@@ -18,6 +19,10 @@ export interface OpenList {
   settings: GraphNode['config']
   /** Returns the rows that the reader outputs for a brick that pays these fields. @throws {Fault} */
   read(fields: readonly string[], explain: (note: string) => void): Json[]
+  /** Returns the column in which a file ends without a line break, and its last cell, whether or not that row passes the filters. */
+  findOpenEnd?(fields: readonly string[]): OpenEnd | undefined
+  /** The whole response, as a brick gets it. */
+  response: Json
   /** Returns what the JSON selects between the reader and the payment make of those rows. @throws {Fault} */
   select(rows: Json[]): Json[]
   /** The workflow, with these settings in the reader. */
@@ -58,6 +63,8 @@ export function openList(response: string, found: ListInGraph, catalogue: Catalo
       format,
       settings,
       steps,
+      response: text,
+      findOpenEnd: (paidFields) => brick.data?.findOpenEnd?.(config, text, paidFields),
       read: (paidFields, explain) => asList(brick.data?.readPayRows?.(config, text, { ...facts, paidFields }, explain)),
       select: (rows) =>
         asList(
@@ -73,7 +80,7 @@ export function openList(response: string, found: ListInGraph, catalogue: Catalo
     const brick = newestBrick(catalogue, READERS.json.brick)
     const rows = asList(reader ? selected(json, brick, settings) : json)
     const steps = stepsWith(found, brick, settings)
-    return { format: 'json', settings, steps, read: () => rows, select: (all) => all }
+    return { format: 'json', settings, steps, response: json, read: () => rows, select: (all) => all }
   }
   if (!reader) return opened({})
   const current =

@@ -295,6 +295,21 @@ describe('the preview of a list', () => {
     const { rows } = propose(`${csvOf(['"1,200.5"'])}inv-1,${PAYEE},"1,200.5"\n`)
     expect(rows).toMatchObject([{ written: '1,200.5', amount: '1200.5' }, { amount: '0' }])
   })
+  it.each([
+    ['a draft', csvOf(['20,due', '41,draft'], 'id,to,amount,status'), { where: { status: 'due' } }, '“draft” in “status”'],
+    ['quoted', csvOf(['20', '"4,100.50"']), {}, '“4,100.50” in “amount”'],
+    ['a total', `${csvOf(['20', '41'])}Total,,61`, {}, '“61” in “amount”'],
+  ])('asks about a missing line break although the last row is %s', (_, text, reader, end) => {
+    const { questions } = propose(text.trimEnd(), {}, listGraph('csv', reader))
+    expect(questions).toMatchObject([{ choice: 'lineBreak', text: expect.stringContaining(end) }])
+  })
+  it('does not ask about a file that ends in a column that nothing reads', () => {
+    expect(propose(csvOf(['20,Rent'], 'id,to,amount,memo').trimEnd()).questions).toEqual([])
+  })
+  it('counts the rows that it pays, unless released nodes would refuse that setting', () => {
+    const countIn = (version: number) => propose(csvOf(['1', '0', 'TBD', '2']), {}, listGraph('csv', {}, {}, version)).confirmed?.payments
+    expect([countIn(2), countIn(3)]).toEqual([undefined, 2])
+  })
   it('asks about a missing line break only until that is confirmed', () => {
     const text = csvOf(['20', '41']).trimEnd()
     expect(propose(text, {}, confirm(text, { lineBreak: false })).questions).toEqual([])

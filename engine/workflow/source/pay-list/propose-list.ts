@@ -1,5 +1,5 @@
 import { decimalLiteral, Fault, type FaultData, type Json } from '../../../../bricks/kit'
-import { cellOf, fieldsIn, ROW_NOTES, writtenCell } from '../../../../bricks/kit/pay-list/cells'
+import { cellOf, fieldsIn, type OpenEnd, writtenCell } from '../../../../bricks/kit/pay-list/cells'
 import { payRowChecker } from '../../../../bricks/kit/pay-list/check-rows'
 import type { FilterField } from '../../../../bricks/kit/pay-list/filters'
 import { fieldsRead } from '../../../../bricks/kit/pay-list/reads'
@@ -11,11 +11,13 @@ import { syncParameters } from '../../graph/parameters/sync-parameters'
 import { withSetting } from '../../graph/parameters/write-parameters'
 import { type ConfirmedGraph, detachParameters, replaceReader } from '../confirm-reader'
 import { attempt } from '../fields'
+import { checkListSize } from './check-size'
 import type { ListChoices, ListQuestion } from './choices'
 import { type ListInGraph, type Payer, payerOf } from './find-list'
 import { hasFilter, type OpenList, openList } from './open-list'
 import { proposeColumns } from './propose-columns'
-import { proposeCurrency, proposeFormat, proposeIdCase } from './propose-notation'
+import { proposeCurrency } from './propose-currency'
+import { proposeFormat, proposeIdCase } from './propose-notation'
 import { chooseRounds, doubtsAboutRounds, proposeRoundField } from './propose-rounds'
 import { wireRound } from './wire-round'
 
@@ -119,12 +121,16 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
     ...proposeCurrency(sample),
     ...proposeFormat(sample),
     idCase: proposeIdCase(sample),
-    ...proposeEnd(all, earlier, choices, questions),
+    ...proposeEnd(opened.findOpenEnd?.(fieldsRead(reads)), earlier, choices, questions),
   }
-  const final = edit(payer, [{ path: ['confirmedList'], value: confirmed }])
-  proposal.confirmed = final.list.confirmed ?? confirmed
+  const withConfirmation = (value: ConfirmedList) => edit(payer, [{ path: ['confirmedList'], value }])
   const filterFields = filterFieldsOf(opened.steps, catalogue, found.node.id)
-  proposal.rows = previewRows(rows, final, filterFields)
+  proposal.rows = previewRows(rows, withConfirmation(confirmed), filterFields)
+  const payments = proposal.rows.filter(({ refusal, amount }) => !refusal && amount !== '0').length
+  const final = withConfirmation({ ...confirmed, ...(payer.list.countsPayments && payments > 0 && { payments }) })
+  proposal.confirmed = final.list.confirmed ?? confirmed
+  const steps = opened.steps.map((step) => (step.id === found.node.id ? { ...step, config: final.config } : step))
+  doubts.push(...checkListSize({ response: opened.response, read: all, selected: rows }, found, steps, catalogue))
   if (found.list.reads.id !== '' && found.list.reads.id !== reads.id)
     doubts.push(`The id was “${found.list.reads.id}”. If this job has paid a row under another id, it pays that row again.`)
   doubts.push(...doubtsAboutRounds(found.list, final.list))
@@ -138,14 +144,12 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
 }
 
 /** The response that is being confirmed may itself be cut off, which only a person can tell. */
-function proposeEnd(rows: readonly Json[], earlier: ConfirmedList | undefined, choices: ListChoices, questions: ListQuestion[]) {
-  const last = rows.at(-1) ?? null
-  const column = writtenCell(last, ROW_NOTES.endsIn)
+function proposeEnd(end: OpenEnd | undefined, earlier: ConfirmedList | undefined, choices: ListChoices, questions: ListQuestion[]) {
   const lineBreak = choices.lineBreak ?? (earlier?.endsWithoutLineBreak ? false : undefined)
-  if (column !== undefined && lineBreak === undefined)
+  if (end && lineBreak === undefined)
     questions.push({
       choice: 'lineBreak',
-      text: `The file ends with “${writtenCell(last, column) ?? ''}” in “${column}”, without a line break. Is it always saved like that?`,
+      text: `The file ends with “${end.cell}” in “${end.column}”, without a line break. Is it always saved like that?`,
       options: [
         { label: 'Yes, pay its last row', choices: { lineBreak: false } },
         { label: 'No, it may be cut off', choices: { lineBreak: true } },

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { TOKEN, VAULT } from '../../compile/safe-calls.fixture'
 import { proposeColumns } from './propose-columns'
-import { proposeCurrency, proposeFormat, proposeIdCase } from './propose-notation'
+import { proposeCurrency } from './propose-currency'
+import { proposeFormat, proposeIdCase } from './propose-notation'
 
 const readsOf = (token: string) => ({ chain: 'eip155:1', id: 'id', fields: [], amounts: [{ field: 'amount', token, decimals: 6 }] })
 const OTHER_TOKEN = readsOf(VAULT)

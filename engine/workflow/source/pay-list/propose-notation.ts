@@ -1,9 +1,8 @@
 import type { Json } from '../../../../bricks/kit'
 import { readWithMark } from '../../../../bricks/kit/numbers/written-number'
 import { digitsIn, hasSeparator, isAmbiguous, marksIn } from '../../../../bricks/kit/pay-list/amounts'
-import { cellOf, countTexts, writtenCell } from '../../../../bricks/kit/pay-list/cells'
-import { currenciesOf, currencyFieldsOf, hasCase } from '../../../../bricks/kit/pay-list/check-rows'
-import { codeOf, foldCurrency, isAccepted } from '../../../../bricks/kit/pay-list/currency'
+import { cellOf } from '../../../../bricks/kit/pay-list/cells'
+import { hasCase } from '../../../../bricks/kit/pay-list/check-rows'
 import type { ConfirmedList, PayList } from '../../../../bricks/kit/pay-list/schema'
 import type { ListChoices, ListQuestion } from './choices'
 
@@ -13,55 +12,6 @@ export interface Sample {
   list: PayList
   choices: ListChoices
   questions: ListQuestion[]
-}
-
-/** Proposes the currency. A list cannot show which one the token is in, so that is asked if it names any, and again for another token. */
-export function proposeCurrency(sample: Sample): Pick<ConfirmedList, 'currency' | 'currencyField' | 'ignoredFields'> {
-  const { rows, list, choices, questions } = sample
-  const { reads, confirmed } = list
-  const token = reads.amounts[0]?.token
-  if (token === undefined) return { currency: [] }
-  const fields = proposeCurrencyField(sample)
-  if (choices.currency) return { ...fields, currency: choices.currency.map(foldCurrency) }
-  const named = rows.map((row) => currenciesOf(row, reads, fields))
-  const earlier = confirmed?.amounts[0]?.token === token && confirmed.chain === reads.chain ? confirmed.currency : []
-  const found = countTexts(named.flatMap((texts) => spellingsOf(texts).join('\n') || [])).slice(0, 8)
-  if (earlier.length === 0 && found.length > 0)
-    questions.push({
-      choice: 'currency',
-      text: 'Which currency is the token in? Nothing is converted, and rows in another currency are refused.',
-      options: [
-        ...found.map(([key, count]) => ({
-          label: `${key.replaceAll('\n', ' or ')} (${count} of ${rows.length} rows)`,
-          choices: { currency: key.split('\n') },
-        })),
-        { label: 'None of these', choices: { currency: [] } },
-      ],
-    })
-  return { ...fields, currency: earlier }
-}
-
-/** A sign beside another code stays a sign: with CAD, “$” must not admit USD. */
-const spellingsOf = (texts: readonly string[]): string[] =>
-  [...new Set(texts.map(texts.every((text) => isAccepted(text, [codeOf(texts[0] ?? '')])) ? codeOf : foldCurrency))].map((text) =>
-    text.slice(0, 42),
-  )
-
-function proposeCurrencyField({ rows, list: { reads, confirmed }, choices, questions }: Sample) {
-  const found = [...new Set(rows.flatMap((row) => currencyFieldsOf(row, reads, {})))]
-  const isStated = (field: string | undefined) =>
-    field !== undefined && rows.filter((row) => writtenCell(row, field)).length * 2 > rows.length
-  const chosen = choices.currencyField
-  const ignoredFields = found.filter((field) => (chosen === undefined ? confirmed?.ignoredFields?.includes(field) : field !== chosen))
-  const candidates = found.filter((field) => !ignoredFields.includes(field))
-  if (chosen === undefined && candidates.length > 1)
-    questions.push({
-      choice: 'currencyField',
-      text: 'Which column has the currency of the amount?',
-      options: [...candidates, ''].map((currencyField) => ({ label: currencyField || 'None of these', choices: { currencyField } })),
-    })
-  const currencyField = chosen ?? [confirmed?.currencyField, ...candidates].find(isStated)
-  return { ...(currencyField ? { currencyField } : {}), ...(ignoredFields.length > 0 && { ignoredFields }) }
 }
 
 /** Proposes the number format, and asks for the decimal mark if the amounts have both, or could have either. */

@@ -27,6 +27,7 @@ import * as revert from '@/engine/protocol/settle/revert'
 import { FEE_LIMIT_FACTOR } from '@/engine/protocol/settle/setup-work'
 import * as effectRetry from '@/engine/runtime/coordinator/effects/effect-retry'
 import * as funding from '@/engine/runtime/substrate/funding'
+import * as agreedRows from '@/engine/workflow/compile/pay-list/agreed-rows'
 import * as sandboxLimits from '@/engine/workflow/sandbox/limits'
 import * as dueRows from '../../../../engine/protocol/agree/due-rows'
 import { bytes, count, duration, type LimitTables } from '../values'
@@ -75,8 +76,8 @@ export const runLimits: LimitTables = {
     ['digits of a decimal', count(decimalText.MAX_DIGITS), 'the brick fails'],
     ['size of the value that a worker submits for [agreement](concepts.md#how-a-run-works)', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
     [
-      'size of that value in a workflow that pays a list with version 2 of Safe calls',
-      bytes(vote.MAX_PAY_LIST_VOTE_BYTES),
+      'size of that value in a workflow that pays a list with Safe calls 2 or later. From version 3, columns that nothing reads do not count',
+      bytes(agreedRows.MAX_PAY_LIST_VOTE_BYTES),
       'the brick fails',
     ],
     ['items of a Loop', count(loop.MAX_ITEMS), 'the brick fails. The Loop’s **Max items** applies if it is lower'],
