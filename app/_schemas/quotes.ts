@@ -86,15 +86,28 @@ const feedChoicesSchema = z.object({
 })
 export type FeedChoices = z.output<typeof feedChoicesSchema>
 
+const listSizeSchema = z.object({
+  node: z.string(),
+  /** How many rows the list paid when it was confirmed. If that is unknown, it is null, and one transaction is assumed. */
+  payments: z.int().nullable(),
+  itemsPerWrite: z.int(),
+  /** The transactions of a run that pays them all. */
+  writes: z.int(),
+})
+export type ListSize = z.output<typeof listSizeSchema>
+
 /** The deployment’s cost on one chain. Amounts are in wei of the chain’s native coin. */
 export const chainCostSchema = z.object({
   chain: evmChainId,
   name: z.string(),
   symbol: z.string(),
   local: z.boolean(),
+  /** A pay list counts with each of its transactions. */
   writesPerRun: z.int(),
-  /** With a pay list: the items of one transaction. All amounts count one full transaction per run, because the list’s length is unknown. */
+  /** With a pay list: the items of one transaction. A write is priced as a full one. */
   itemsPerWrite: z.int().exactOptional(),
+  /** The pay lists. The first write, a day and a month count all of their transactions in each run. */
+  lists: z.array(listSizeSchema).exactOptional(),
   /** For a feed in a group, this is its share of a run in which all of the group’s feeds are due. */
   gasPerWrite: z.int(),
   gasPriceWei: weiText.nullable(),

@@ -181,8 +181,14 @@ export const deployTexts = {
   localCost: 'Paid with free test funds',
   noGas: 'Nothing: the workflow writes to no chain.',
   aMonth: 'per month at most',
-  longerList: (items: number) =>
-    `This counts one transaction per run. A list takes one for every ${items === 1 ? 'item' : `${items} items`} that it pays.`,
+  list: {
+    unknown: (items: number) =>
+      `The list’s length is unknown, so this and the proposed gas budget assume one transaction per run, which pays up to ${items === 1 ? '1 item' : `${items} items`}. Confirm the list in the newest version of Safe calls to count them all.`,
+    confirmed: (payments: number, writes: number, items: number) =>
+      `This assumes that every run pays a list like the confirmed one: ${payments === 1 ? '1 payment' : `${payments.toLocaleString('en-US')} payments`}, priced as ${writes === 1 ? '1 full transaction' : `${writes} full transactions`} of ${items}. Rows that are already paid cost nothing.`,
+    first: (writes: number) => `First run, ${writes} transactions`,
+    next: 'Each later transaction',
+  },
   firstWrite: 'First write',
   nextWrite: 'Each later write',
   gas: 'Gas',

@@ -6,7 +6,7 @@ import { GLAMSTERDAM_SCHEDULE, mapSchedule, PRAGUE_SCHEDULE } from '@/engine/pro
 import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
 import type { Chain } from '@/engine/server'
 import { NO_SURCHARGES, surchargesOf } from '@/engine/server'
-import { payListGraph } from '@/engine/workflow/compile/safe-calls.fixture'
+import { payListGraph, payListSettings, TOKEN } from '@/engine/workflow/compile/safe-calls.fixture'
 import { costsOf } from './costs'
 
 const chain = (id: string, gasPriceWei: string | null, coinUsd: string | null = null): ChainInfo => ({
@@ -89,6 +89,29 @@ test('a list that can take several transactions states the items of one', () => 
       ?.itemsPerWrite
   }
   expect([itemsOf(1), itemsOf(2)]).toEqual([undefined, 16])
+})
+
+test('a confirmed list counts all of its transactions in the first run, the day and the month', () => {
+  const costOf = (payments?: number) => {
+    const reads = { chain: 'eip155:31337', id: 'id', fields: ['to'], amounts: [{ field: 'amount', token: TOKEN, decimals: 6 }] }
+    const confirmedList = payments && { ...reads, currency: [], idCase: 'mixed', payments }
+    const { content } = bundleOf(
+      payListGraph('https://api.example.com', { ...payListSettings(), ...(confirmedList && { confirmedList }) }, 3),
+    )
+    const targets = [{ node: 'pay', chain: 'eip155:1', feed: null }]
+    return costsOf({ ...writing, content, targets, runsPerDay: 1, hasOperators: true }, [chain('eip155:1', '1')])[0]
+  }
+  const [unknown, long] = [costOf(), costOf(100)]
+  expect(unknown).toMatchObject({ writesPerRun: 1, lists: [{ payments: null, writes: 1 }] })
+  expect(long).toMatchObject({
+    writesPerRun: 7,
+    lists: [{ node: 'pay', payments: 100, itemsPerWrite: 16, writes: 7 }],
+    gasPerWrite: unknown.gasPerWrite,
+    gasPerFirstWrite: unknown.gasPerFirstWrite + 6 * unknown.gasPerWrite,
+    weiPerDayAtMost: String(7n * BigInt(unknown.weiPerDayAtMost)),
+    weiPerMonthAtMost: String(7n * BigInt(unknown.weiPerMonthAtMost)),
+  })
+  expect([16, 17, 5000].map((payments) => costOf(payments)?.writesPerRun)).toEqual([1, 2, 256])
 })
 
 test('without a schedule there is no month, and without a price of gas no amount', () => {

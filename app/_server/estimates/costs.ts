@@ -1,6 +1,6 @@
 import type { ChainCost, ChainInfo, DeploymentTarget, FeedChoices } from '@/app/_schemas'
 import { DAY_MS } from '@/bricks/kit/time/day'
-import { type BundleContent, type ChainTerms, type DeploymentTerms, findBrick } from '@/engine/core'
+import type { BundleContent, ChainTerms, DeploymentTerms } from '@/engine/core'
 import {
   costWei,
   deliveryGasOf,
@@ -22,6 +22,7 @@ import {
 import { catalogue } from '../catalogue'
 import { ANSWER_WORK, CREATION_WORK } from './answer-work'
 import { compareFeedChoices } from './feed-choices/compare-choices'
+import { sizeOfList } from './list-size'
 
 const MONTH_DAYS = 30
 
@@ -98,6 +99,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const weiOf = (work: Work) => (gasPriceWei === null || !surcharges ? null : String(costWei(work, BigInt(gasPriceWei), surcharges)))
   const priceOf = (work: Work) => ({ gasPerWrite: work.gas, weiPerWrite: weiOf(work) })
   const terms = inputs.chains?.[id]
+  const lists = targets.flatMap(({ node }) => sizeOfList(inputs.content, node) ?? [])
+  const writesOf = ({ node }: Target) => lists.find((list) => list.node === node)?.writes ?? 1
+  const countWrites = (list: readonly Target[]) => list.reduce((sum, target) => sum + writesOf(target), 0)
   const feeds = targets.filter(({ feed }) => feed)
   const grouped = terms?.group ? feeds : []
   const separate = terms?.group ? targets.filter(({ feed }) => !feed) : targets
@@ -118,6 +122,7 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const first = sumWork([
     signerSet,
     ...works.flatMap(({ target, ...ofTarget }) => firstWrite(target, ofTarget, metering, inputs)),
+    ...works.map((work) => repeatWork(writesOf(work.target) - 1, work.value)),
     repeatWork(newFeeds, feedWorks(keepsAll).feed),
     ...firstGroupWrite(grouped, groupWorks(grouped.length), inputs),
     ...(terms && feeds.some((target) => isNewFeed(target, inputs)) ? [uploadWork(metering, 'feed')] : []),
@@ -127,9 +132,9 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const once = writeTrackersOf(inputs.content.plan.steps, catalogue).flatMap(({ writesOnce, rearmedState, outputs }) =>
     writesOnce && rearmedState === undefined ? outputs : [],
   )
-  const countRepeated = (list: readonly Target[]) => list.filter(({ node }) => !once.includes(node)).length
+  const countRepeated = (list: readonly Target[]) => countWrites(list.filter(({ node }) => !once.includes(node)))
   const [repeated, repeatedInGroup] = [countRepeated(separate), countRepeated(grouped)]
-  const paidOnce = [repeatWork(separate.length - repeated, value), groupWorks(grouped.length - repeatedInGroup).values]
+  const paidOnce = [repeatWork(countWrites(separate) - repeated, value), groupWorks(grouped.length - repeatedInGroup).values]
   const atMost = (work: Work) => weiOf(repeated + repeatedInGroup === 0 ? first : sumWork([work, ...paidOnce]))
   const fullRuns = (runs: number, round = (count: number) => count) =>
     sumWork([repeatWork(round(runs * repeated), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
@@ -151,10 +156,6 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     ),
     ...groupRates.map((rate, at) => repeatWork(rate - (groupRates[at + 1] ?? 0), groupWorks(at + 1).values)),
   ])
-  const listSizes = targets.flatMap(({ node }) => {
-    const step = inputs.content.plan.steps.find((one) => one.id === node)
-    return (step && findBrick(catalogue, step.brick, step.version)?.data?.payList?.(step.config)?.rowsPerReport) ?? []
-  })
   return {
     chain: id,
     name,
@@ -163,8 +164,8 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
     gasPriceWei,
     coinUsd,
     relayer,
-    writesPerRun: targets.length,
-    ...(listSizes.length > 0 && { itemsPerWrite: Math.min(...listSizes) }),
+    writesPerRun: countWrites(targets),
+    ...(lists.length > 0 && { itemsPerWrite: Math.min(...lists.map(({ itemsPerWrite }) => itemsPerWrite)), lists }),
     ...priceOf(write),
     gasPerFirstWrite: first.gas,
     weiPerFirstWrite: weiOf(first),

@@ -111,3 +111,9 @@ it.each([
   const form = formOf({ targets: { write: [{ chain: REAL, contract: '0x12' }] } })
   expect(stepToShow({ step, owner }, { account: wallet, form }, chains, undefined)).toBe(shown)
 })
+
+it('proposes a budget that pays a whole list on one day, although it runs monthly or by hand', () => {
+  const list = { weiPerFirstWrite: '7000', lists: [{ node: 'pay', payments: 100, itemsPerWrite: 16, writes: 7 }] }
+  const budgets = [null, '7000', '300000'].map((weiPerMonthAtMost) => proposeDailyBudget('0', { ...list, weiPerMonthAtMost }))
+  expect(budgets).toEqual([22_000n, 22_000n, 31_000n])
+})

@@ -17,7 +17,13 @@ export function proposeTopUp(relayer: ChainInfo['relayer'], { weiPerFirstWrite, 
 }
 
 /** Adds what this deployment can spend to the budget that is proposed for the running ones, with the same room for fees to triple. */
-export function proposeDailyBudget(runningWei: string, cost: Pick<ChainCost, 'weiPerMonthAtMost'> | undefined): bigint {
+export function proposeDailyBudget(
+  runningWei: string,
+  cost: Pick<ChainCost, 'weiPerMonthAtMost' | 'weiPerFirstWrite' | 'lists'> | undefined,
+): bigint {
   // A budget that is used up stops feeds, and in a crash every run writes.
-  return roundUp(BigInt(runningWei) + (3n * BigInt(cost?.weiPerMonthAtMost ?? 0)) / 30n)
+  const averageDay = (3n * BigInt(cost?.weiPerMonthAtMost ?? 0)) / 30n
+  // A list is paid on one day, even if it runs monthly or by hand.
+  const payday = cost?.lists ? 3n * BigInt(cost.weiPerFirstWrite ?? 0) : 0n
+  return roundUp(BigInt(runningWei) + (payday > averageDay ? payday : averageDay))
 }

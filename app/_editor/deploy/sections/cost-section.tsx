@@ -14,7 +14,7 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
   const isAnswer = settlements.map(({ answer }) => answer !== undefined)
   const labels = isAnswer.includes(false) ? { first: texts.firstWrite, next: texts.nextWrite } : answerTexts.cost
   const [only] = costs
-  const items = costs.find(({ itemsPerWrite }) => itemsPerWrite)?.itemsPerWrite
+  const lists = costs.flatMap((cost) => cost.lists ?? [])
   const { costHint } = operators.some(({ isNamed }) => isNamed) ? operatorTexts : texts
   return (
     <SheetSection
@@ -32,7 +32,11 @@ export function CostSection({ quote: { costs, operators, substrateCosts, settlem
       {costs.some(({ group }) => group && group.feeds > 1) && (
         <p className="mt-2 text-2xs text-ink-3">{costs.length === 1 ? feedTexts.group.cost.most : feedTexts.group.cost.share}</p>
       )}
-      {items && <p className="mt-2 text-2xs text-ink-3">{texts.longerList(items)}</p>}
+      {lists.map(({ node, payments, itemsPerWrite, writes }) => (
+        <p key={node} className="mt-2 text-2xs text-ink-3">
+          {payments === null ? texts.list.unknown(itemsPerWrite) : texts.list.confirmed(payments, writes, itemsPerWrite)}
+        </p>
+      ))}
       {/* A consumer chooses its callback’s gas, so the estimate gives no maximum for answers. */}
       {isAnswer.includes(true) ? <p className="mt-2 text-2xs text-ink-3">{answerTexts.cost.callback}</p> : <MaxDailyCost costs={costs} />}
       {costs.map(
@@ -100,6 +104,9 @@ function factsOf(cost: ChainCost, labels: { first: string; next: string }): Fact
   const amount = (id: string, name: string, wei: string | null): Fact => ({ id, name, value: <Amount wei={wei} cost={cost} />, mono: true })
   const { group, writesPerRun, weiPerFirstWrite, weiPerWrite } = cost
   const { first, oneDue, allDue } = feedTexts.group.cost
+  const hasLongList = cost.lists?.some(({ writes }) => writes > 1)
+  if (hasLongList && !group)
+    return [amount('first', texts.list.first(writesPerRun), weiPerFirstWrite), amount('next', texts.list.next, weiPerWrite)]
   if (!group || writesPerRun === 1) return [amount('first', labels.first, weiPerFirstWrite), amount('next', labels.next, weiPerWrite)]
   return [
     amount('first', first, weiPerFirstWrite),

@@ -51,11 +51,12 @@ it('shows test funds on the local chain, and dollars elsewhere', () => {
   expect(textOf(costs(quoteOn({ local: false, coinUsd: '3000' })))).toContain('$3,000')
 })
 
-it('says that the cost of a pay list is that of one transaction per run', () => {
-  expect(textOf(costs(quoteOn({ coinUsd: null, itemsPerWrite: 16 })))).toContain(
-    'one transaction per run. A list takes one for every 16 items',
-  )
-  expect(textOf(costs(quoteOn({ coinUsd: null })))).not.toContain('one transaction per run')
+it('says what the cost of a pay list assumes', () => {
+  const withList = (payments: number | null, writes: number) =>
+    textOf(costs(quoteOn({ coinUsd: null, writesPerRun: writes, lists: [{ node: 'pay', payments, itemsPerWrite: 16, writes }] })))
+  expect(withList(null, 1)).toContain('assume one transaction per run, which pays up to 16 items')
+  expect(withList(100, 7)).toMatch(/First run, 7 transactions.*100 payments, priced as 7 full transactions of 16/)
+  expect(textOf(costs(quoteOn({ coinUsd: null })))).not.toContain('assume')
 })
 
 it('states the requests a month of each chain and source, and those of one run where runs have no schedule', () => {
