@@ -77,7 +77,7 @@ it.each([
 })
 
 it('names the limit if the columns that are read exceed it', async () => {
-  const { fault, doubt } = await submit(rowsOf(500, { id: NOTE }), { isCsv: true })
+  const { fault, doubt } = await submit(rowsOf(500), { path: '$[?@.note]' })
   expect(fault).toMatchObject({ code: 'vote_too_large', remedy: expect.stringMatching(/^Remove the paid rows/) })
   expect(doubt).toMatch(/columns that are read have [\d,]+ bytes, and the workers agree on at most 393,216, or about 3\d\d such rows/)
 })
