@@ -34,6 +34,7 @@ import type { ActResult } from './runtime/use-cases/act'
 import type { AdminOrder, AdminOrderResult } from './runtime/use-cases/admin-stop'
 import type { AlertCases } from './runtime/use-cases/alerts'
 import type { BudgetCases } from './runtime/use-cases/budgets'
+import type { ReportRef, RetryChoice } from './runtime/use-cases/checks/choose-retry'
 import type { PlannedVersion } from './runtime/use-cases/checks/node-load'
 import type { IncomingWebhook, WebhookResult } from './runtime/use-cases/deliver-webhook'
 import type { DeployRequest } from './runtime/use-cases/deploy'
@@ -46,6 +47,7 @@ import type { ReleasePlan } from './runtime/use-cases/releases/plan-release'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
 import type { RetentionCases } from './runtime/use-cases/retention-settings'
 import type { SecretCases } from './runtime/use-cases/secrets'
+import type { StoredCalls } from './runtime/use-cases/stored-calls'
 import type { HealthView } from './runtime/use-cases/views/view-health'
 import type { NetworkView, StoredGovernance, WorkerView } from './runtime/use-cases/views/view-network'
 import type { RelayerView } from './runtime/use-cases/views/view-relayers'
@@ -144,6 +146,10 @@ export interface Engine
   /** Streams a run’s stored events after `afterSeq`, and then new events as they occur, until `signal` aborts. */
   streamEvents(options: { run: Hex; afterSeq: number; signal: AbortSignal }): AsyncGenerator<RunEvent>
   getEvidence(id: Hex): Promise<Evidence>
+  /** Says whether the retry of a deployment’s report would sign its stored values, read its source again, or be refused. */
+  chooseRetry(id: Hex, report: ReportRef): Promise<RetryChoice>
+  /** Decodes a deployment’s signed report. It executes the workflow’s tail. */
+  readStoredCalls(id: Hex, report: ReportRef): Promise<StoredCalls>
   /** Finds the calls from Safes of a run that has an agreement. It executes the workflow’s tail. */
   replaySignedCalls(id: Hex): Promise<SignedCalls | undefined>
   /** Returns the data of a finished run that a rehearsal needs, or why it is not available. */

@@ -50,6 +50,7 @@ import { cancelRun } from './runtime/use-cases/cancel'
 import { hasStateToCarry, newestStateVersion } from './runtime/use-cases/checks/check-contracts'
 import { loadUpgradeBase } from './runtime/use-cases/checks/check-key-change'
 import { checkPrivateHosts } from './runtime/use-cases/checks/check-reach'
+import { chooseRetryOf } from './runtime/use-cases/checks/choose-retry'
 import { readNodeLoads } from './runtime/use-cases/checks/node-load'
 import { deliverWebhook } from './runtime/use-cases/deliver-webhook'
 import { deploy } from './runtime/use-cases/deploy'
@@ -74,6 +75,7 @@ import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
 import { secretCases } from './runtime/use-cases/secrets'
+import { readStoredCalls } from './runtime/use-cases/stored-calls'
 import { createRunEventListener, streamEvents } from './runtime/use-cases/stream-events'
 import { viewHealth } from './runtime/use-cases/views/view-health'
 import { viewGovernance, viewNetwork, viewOffences, viewWorker } from './runtime/use-cases/views/view-network'
@@ -206,6 +208,8 @@ export function openEngine(settings: EngineSettings, { clock = systemClock, run,
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, runEventListener, options),
+    chooseRetry: (id, report) => chooseRetryOf(cases, id, report),
+    readStoredCalls: (id, report) => readStoredCalls(cases, id, report),
     replaySignedCalls: (id) => replaySignedCalls(cases, id),
     getEvidence: (id) => buildEvidence(cases, id),
     getRecordedRun: (id) => loadRecordedRun(cases, id),

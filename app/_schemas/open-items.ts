@@ -21,6 +21,10 @@ const openItemSchema = z.object({
   canRetry: z
     .boolean()
     .meta({ description: 'Whether the owner may have the call signed again, once its report has expired, or retry the event.' }),
+  readsAgain: z.literal(true).optional().meta({
+    description:
+      'The report came from a source. Its retry reads that source again like the action `run`, and need not wait for `retryAfterMs`.',
+  }),
   retryAfterMs: timeMs.optional().meta({ description: 'A call can be signed again once a block after this time is final.' }),
   needsDeclaration: z
     .boolean()
@@ -64,6 +68,28 @@ export const openItemListSchema = z.object({
   openedUntilMs: timeMs.meta({ description: 'When the newest of them opened; 0 if there is none.' }),
 })
 export type OpenItemList = z.output<typeof openItemListSchema>
+
+/** `GET deployments/{id}/open-items/retry`. */
+export const retryPreviewQuery = z.object({ runId: hex32, slot: z.coerce.number().int().min(0).max(1_000_000) })
+export const retryPreviewSchema = z.object({
+  readsAgain: z.boolean().meta({ description: 'Whether the retry reads its source again. It then signs no stored values.' }),
+  calls: z.array(
+    z.object({
+      id: z
+        .string()
+        .nullable()
+        .meta({ description: 'The payment’s id, or its hash if only that is known. Null if it has none, or is withheld.' }),
+      to: z.string().meta({ description: 'The recipient of a payment, or else the contract.' }),
+      payment: z
+        .object({ amount: z.string(), asset: z.string() })
+        .optional()
+        .meta({ description: 'What a Safe sends, in whole units. The zero address stands for the chain’s coin.' }),
+      call: z.string().optional().meta({ description: 'The decoded call, unless it is a plain payment.' }),
+      summary: z.string(),
+    }),
+  ),
+})
+export type RetryPreview = z.output<typeof retryPreviewSchema>
 
 /** `POST deployments/{id}/open-items/dismiss`: one item, or all that a list has counted. */
 export const dismissRequestSchema = z.union([

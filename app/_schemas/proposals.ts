@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { APPROVER_LIMITS, approvalSchema, approversSchema, CONFIRMATION_ID, HARMS, rehearsalSchema, signedActSchema } from '@/engine/core'
 import { hex32, timeMs } from './ids'
+import { retryPreviewSchema } from './open-items'
 import { nodeClaimSchema } from './operators'
 
 /** A proposal’s id is random, and anybody who knows it may read and approve the proposal. */
@@ -96,6 +97,9 @@ export const proposalDetailsSchema = proposalSchema.extend({
     .meta({
       description: 'While the proposal is open: what the owner’s key has done without approvals in the last 30 days, newest first.',
     }),
+  retry: retryPreviewSchema
+    .optional()
+    .meta({ description: 'While the retry of a call is proposed: what it would do. No signature covers it.' }),
   currentValues: z
     .record(z.string(), z.string())
     .optional()

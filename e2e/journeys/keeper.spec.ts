@@ -162,6 +162,8 @@ test('orders whose calls expire stay open, until their owner has one signed agai
   await expect(async () => {
     const replied = page.waitForResponse((response) => response.url().endsWith('/runs') && response.request().method() === 'POST')
     await items.filter({ hasText: 'Run 1' }).getByRole('button', { name: 'Sign again' }).click()
+    await expect(page.getByRole('list', { name: 'Calls to sign' })).toContainText('11')
+    await page.getByRole('button', { name: 'Sign these values' }).click()
     expect((await replied).status()).toBe(202)
   }).toPass()
   await expect(main.getByRole('row', { name: /Settled.*Signs the call of run 1 again/ })).toBeVisible()

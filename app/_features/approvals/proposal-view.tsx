@@ -19,6 +19,7 @@ import { ApproversCard } from './approvers-card'
 import { ChangesCard } from './changes-card'
 import { ConsequencesCard, isAllAccepted } from './consequences-card'
 import { ReleasedRanges } from './released-ranges'
+import { StoredCalls } from './stored-calls'
 import { explainAct, explainStatus, STATUSES, approvalTexts as texts } from './texts'
 import { TypedValues } from './typed-values'
 import { useChanges } from './use-changes'
@@ -92,7 +93,7 @@ export function ProposalView({ proposal, banner }: { proposal: ProposalDetails; 
   )
 }
 
-function AskedCard({ proposal: { signed, deployment, createdMs, currentValues } }: { proposal: ProposalDetails }) {
+function AskedCard({ proposal: { signed, deployment, createdMs, currentValues, retry } }: { proposal: ProposalDetails }) {
   const { act } = signed
   const proposer = (
     <>
@@ -101,7 +102,8 @@ function AskedCard({ proposal: { signed, deployment, createdMs, currentValues } 
   )
   return (
     <Card title={texts.asked}>
-      <p className="wrap-anywhere mb-2 text-sm">{explainAct(act)}</p>
+      <p className="wrap-anywhere mb-2 text-sm">{explainAct(act, retry)}</p>
+      {retry?.readsAgain === false && <StoredCalls calls={retry.calls} />}
       {act.action === 'release' && <ReleasedRanges ranges={act.ranges} />}
       {'values' in act && <TypedValues values={act.values} current={currentValues} />}
       <KeyValue

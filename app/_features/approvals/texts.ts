@@ -1,4 +1,4 @@
-import type { Proposal } from '@/app/_schemas'
+import type { Proposal, RetryPreview } from '@/app/_schemas'
 import type { Tone } from '@/app/_ui/display/badge'
 import { formatUtc } from '@/app/_ui/format'
 import { formerOwnerOf, type OwnerAct } from '@/engine/core'
@@ -7,7 +7,7 @@ const approvals = (n: number) => `${n} more ${n === 1 ? 'approval' : 'approvals'
 const AGAIN = 'It changed nothing. The owner can propose it again.'
 
 /** Says in a sentence or two what happens once an act is approved. */
-export function explainAct(act: OwnerAct): string {
+export function explainAct(act: OwnerAct, retry?: RetryPreview): string {
   switch (act.action) {
     case 'resume':
       return `The paused deployment starts runs again, with the version that it has. ${act.catchUp ? 'It also runs the chain events that it has missed, within its trigger’s backfill window.' : 'If it watches a chain, it skips the events of the pause.'}`
@@ -22,6 +22,8 @@ export function explainAct(act: OwnerAct): string {
     case 'retry':
       if (act.paydayMs) return `The workflow pays the missed payday of ${formatUtc(act.paydayMs)}, with what its sources show now.`
       if (act.slot < 0) return `The chain event of the run ${act.run} runs now, after the events that followed it.`
+      if (retry?.readsAgain)
+        return `The deployment runs once in place of the run ${act.run}. It reads its source again, and pays what that shows now.`
       return `The committee signs the call in slot ${act.slot} of the run ${act.run} again, and it is sent with that run’s old values.${act.unpaid ? ' The owner declares it unpaid. If that is wrong, it is made twice, so check the receiver in a block explorer.' : ''}`
     case 'transfer':
       return `The deployment moves to the installation ${act.instance}, where it is ${act.status}. No other installation can run it afterwards.`
@@ -59,6 +61,7 @@ export function explainStatus({ status, signed, approvers, problem }: Proposal):
 
 /** Texts of the approver’s page. */
 export const approvalTexts = {
+  storedCalls: { list: 'Calls to sign', id: (id: string) => `Id “${id}”` },
   title: 'Proposal',
   missing: {
     title: 'Proposal not found',

@@ -1,6 +1,14 @@
 import * as allow from '../access'
 import { deploymentParams } from '../deployments'
-import { dismissedSchema, dismissRequestSchema, heldCallsSchema, openItemListQuery, openItemListSchema } from '../open-items'
+import {
+  dismissedSchema,
+  dismissRequestSchema,
+  heldCallsSchema,
+  openItemListQuery,
+  openItemListSchema,
+  retryPreviewQuery,
+  retryPreviewSchema,
+} from '../open-items'
 import { defineRoute } from '../route'
 
 /** Accepted work that a deployment did not carry out. */
@@ -13,6 +21,15 @@ export const openItemRoutes = {
     reply: openItemListSchema,
     problems: ['deployment_unknown'],
     access: allow.deployment.guests,
+  }),
+  previewRetry: defineRoute('GET', 'deployments/{id}/open-items/retry', {
+    tag: 'Deployments',
+    summary: 'Returns the stored values that the retry of an undelivered call would sign, or says that it reads its source again.',
+    params: deploymentParams,
+    query: retryPreviewQuery,
+    reply: retryPreviewSchema,
+    problems: ['deployment_unknown', 'retry_refused'],
+    access: allow.deployment.editors,
   }),
   reviewHeldCalls: defineRoute('POST', 'deployments/{id}/held-calls', {
     tag: 'Deployments',

@@ -11,6 +11,7 @@ import { installation } from '../installation'
 import { findBrickNames } from '../queries/brick-names'
 import { deploymentUnknown } from '../queries/deployment-rows'
 import { findShortfalls } from '../safe-grants/shortfalls'
+import { retryFieldsOf } from './retries'
 
 const MAX_RUN_NUMBER = 2 ** 31 - 1
 /** A cursor holds a run’s number and a slot. It cannot hold a sign, so the slot is stored plus one. */
@@ -131,6 +132,7 @@ export async function listOpenItems({ params: { id }, query }: Call<'listOpenIte
   const shortfalls = await findShortfalls(page)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
+  const retries = await Promise.all(page.map((item, at) => retryFieldsOf(id, { ...item, remedy: shortfalls[at]?.remedy ?? item.remedy })))
   const items = page.map(({ chain, receiver, ...item }, at) => ({
     ...item,
     reason: withBrickTitles(item.reason, versions.find(({ runs }) => runs.includes(item.runId))?.steps ?? [], catalogue, names[at]),
@@ -140,6 +142,7 @@ export async function listOpenItems({ params: { id }, query }: Call<'listOpenIte
     paydayMs: paydayOfItem(item.key),
     remedy: shortfalls[at]?.remedy ?? item.remedy,
     shortfall: shortfalls[at]?.shortfall && { ...shortfalls[at].shortfall, mayRepeatWork: mayRepeat },
+    ...retries[at],
   }))
   return openItemListSchema.parse({ items, cursor, total, openedUntilMs })
 }

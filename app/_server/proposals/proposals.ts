@@ -9,6 +9,7 @@ import { database } from '../database'
 import { prepareKeptVersion, prepareVersion } from '../deployments/acts'
 import { viewDeployment } from '../deployments/deployments'
 import { presentProposal } from '../deployments/proposal-view'
+import { describeProposedRetry } from '../deployments/retries'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
@@ -101,7 +102,9 @@ export async function getProposal({ params: { id } }: Call<'getProposal'>, reque
   const unapprovedActions = isOpen ? await installation().listUnapprovedActions(proposal.deployment) : []
   const shown = { ...presentProposal(proposal, request), signedAct: termsAct, keyChanges: [...keyChanges], unapprovedActions, ...quotes }
   const currentValues = isOpen && 'values' in act ? (await viewDeployment(proposal.deployment)).currentValues : undefined
-  if (!version) return { ...shown, currentValues, comparison: null, rehearsal: null, noRehearsal: null }
+  const isCallRetry = isOpen && act.action === 'retry' && act.slot >= 0
+  const retry = isCallRetry ? await describeProposedRetry(act, request) : undefined
+  if (!version) return { ...shown, currentValues, retry, comparison: null, rehearsal: null, noRehearsal: null }
   const { bundle } = await database().deploymentVersion.findUniqueOrThrow({
     where: { deploymentId_n: { deploymentId: proposal.deployment, n: proposal.baseVersion } },
     select: { bundle: { select: { text: true } } },

@@ -30,6 +30,10 @@ const reportedSchema = z.object({
     .catch([])
     .transform((all) => all.filter(({ isFromInstallation }) => isFromInstallation)),
   currentValues: z.record(z.string(), z.string().regex(/^-?[\d.]{1,200}$/)).catch({}),
+  retry: z
+    .object({ readsAgain: z.boolean(), calls: z.array(z.object({ id: z.string().nullable(), summary: z.string() })) })
+    .optional()
+    .catch(undefined),
   unapprovedActions: z.array(z.object({ atMs: z.int().min(0).max(8_640_000_000_000_000), text: z.string() })).catch([]),
 })
 
@@ -81,6 +85,7 @@ async function openLink(link: string): Promise<ProposalSource> {
       consequences: reply.consequences,
       unapprovedActions: reply.unapprovedActions,
       currentValues: reply.currentValues,
+      retry: reply.retry,
     }),
     askNodes: (challenge) => client.getProposalStatements({ params: { id }, query: { challenge } }, APPLY_OPTIONS),
     add: (approval) => client.approveProposal({ params: { id }, body: approval }, APPLY_OPTIONS),

@@ -39,7 +39,22 @@ test.each([
   expect(startRun.mock.calls[0][3]).toEqual({ run: item.runId, slot: -1, ...signed })
 })
 
+test('a retry prints the stored values before it signs them, each on one line', async () => {
+  vi.spyOn(control, 'startRun').mockResolvedValue({ runId: '0x04' })
+  const previewRetry = async () => ({ readsAgain: false, calls: [{ id: 'a\nb', summary: 'Send 5 TEST to 0x05' }] })
+  const { output } = await run(['retry', '--item', '7/0'], { canRetry: true, slot: 0 }, { previewRetry })
+  expect(output.split('\n').slice(1)).toEqual(['  Id "a\\nb": Send 5 TEST to 0x05', 'Started the run 0x04.'])
+})
+
+test('the retry of a polled list signs a manual run, which nodes of earlier releases accept', async () => {
+  const startRun = vi.spyOn(control, 'startRun').mockResolvedValue({ runId: '0x04' })
+  const previewRetry = async () => ({ readsAgain: true, calls: [] })
+  await run(['retry', '--item', '7/0'], { canRetry: true, readsAgain: true, slot: 0 }, { previewRetry })
+  expect(startRun.mock.calls[0][3]).toBeUndefined()
+})
+
 test.each([
+  [{ canRetry: true, readsAgain: true, retryAfterMs: 0 }, 'To read the source again'],
   [{ canRetry: true }, 'To retry it'],
   [{ canRetry: true, paydayMs: 5 }, 'To pay it'],
   [{ canRetry: true, retryAfterMs: 0 }, /signed again after [^,\n]*\.\n/],

@@ -12,6 +12,7 @@ import { connectToRead, findOpenItem, manageOpenItems, readItemChoice, resumeCal
 import { readOwner } from '../deploying/options'
 import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
+import { printRetryPreview } from '../deploying/retry-preview'
 import { connect, REMOTE_OPTIONS } from '../remote'
 import { showRun } from '../show-run'
 import { describeFindings, printFindings } from '../terminal/print-findings'
@@ -91,7 +92,7 @@ checklist prints the go-live checklist, and exits with 1 while anything on it is
 safe checks on chain what Safes have granted to the deployment, and exits with 1 on any finding. With --json, it prints {ok, id, grants, written}.
 With --out, it writes the files for Safe’s Transaction Builder that apply: setup, move, revoke or approvals. It first checks them against the signed version.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
-retry asks the committee to sign a contract call again, after its report expired undelivered. It also retries a chain event whose state was pruned, and pays a missed payday.
+retry asks the committee to sign a contract call again, after its report expired undelivered, and first prints its values on standard error. For a list that came from a source, it starts a run that reads the list again. It also retries a chain event whose state was pruned, and pays a missed payday.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 resume-calls prints the unknown calls that have put the deployment’s calls on hold, and what the next call would be. With --item, it lifts the hold.
 
@@ -182,17 +183,15 @@ The installation may have withheld an approved version from the nodes. If that v
     if (action === 'run' || action === 'retry') {
       const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
       if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })
-      const started = await startRun(
-        remote.client,
-        signer,
-        { ...selected, values: values.value },
-        item && {
-          run: item.runId,
-          slot: item.slot,
-          ...(item.paydayMs !== undefined && { paydayMs: item.paydayMs }),
-          ...(values.unpaid && { unpaid: true }),
-        },
-      )
+      if (item && item.slot >= 0) await printRetryPreview(remote.client, id, item)
+      const call = item && {
+        run: item.runId,
+        slot: item.slot,
+        ...(item.paydayMs !== undefined && { paydayMs: item.paydayMs }),
+        ...(values.unpaid && { unpaid: true as const }),
+      }
+      // The action `run` reads a source again too. Its signed text says so, and nodes of every release accept it.
+      const started = await startRun(remote.client, signer, { ...selected, values: values.value }, item?.readsAgain ? undefined : call)
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
       const { runId } = started
       if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))

@@ -63,6 +63,15 @@ async function signIn(idOrFile: string | undefined, values: Values, scope: 'runs
 
 const resumeHint = (id: string): string => `To see the next call and resume: phat deployments resume-calls ${id} --key-file KEY`
 
+function retryHint(id: string, item: OpenItem): string {
+  const { canRetry, readsAgain, validUntilMs, retryAfterMs = validUntilMs } = item
+  if (!canRetry) return ''
+  const command = `phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
+  if (readsAgain) return `To read the source again and pay what it shows now: ${command}`
+  if (retryAfterMs === null) return `To ${item.paydayMs ? 'pay' : 'retry'} it: ${command}`
+  return `It can be signed again after ${formatTime(retryAfterMs)}${item.needsDeclaration ? ', with --unpaid' : ''}.`
+}
+
 /** `phat deployments resume-calls`: prints the unknown calls and the next call, or with `--item`, lifts the hold. */
 export async function resumeCalls(idOrFile: string | undefined, values: Values & { item?: string }): Promise<void> {
   const { client, id } = await signIn(idOrFile, values, 'runs')
@@ -93,15 +102,11 @@ async function printOpenItems(client: Client, id: string, json: boolean): Promis
   console.log(oneLine(waiting?.trim() ?? 'The queue is empty.'))
   if (items.length === 0) return console.log('No item is open.')
   for (const item of items) {
-    const { kind, target, openedMs, canRetry, validUntilMs, retryAfterMs = validUntilMs, call, reason, remedy } = item
+    const { kind, target, openedMs, call, reason, remedy } = item
     const place = target ? ` to ${call ?? target.receiver} on ${target.chain}` : ''
-    const retry = !canRetry
-      ? ''
-      : retryAfterMs === null
-        ? `To ${item.paydayMs ? 'pay' : 'retry'} it: phat deployments retry ${id} --item ${nameOf(item)} --key-file KEY`
-        : `It can be signed again after ${formatTime(retryAfterMs)}${item.needsDeclaration ? ', with --unpaid' : ''}.`
     console.log(`\n${oneLine(`${nameOf(item)}: ${kind}${place}, open since ${formatTime(openedMs)}`)}`)
-    for (const line of [reason, remedy, item.holdsCalls ? resumeHint(id) : retry].filter(Boolean)) console.log(`  ${oneLine(line)}`)
+    for (const line of [reason, remedy, item.holdsCalls ? resumeHint(id) : retryHint(id, item)].filter(Boolean))
+      console.log(`  ${oneLine(line)}`)
   }
   const newestMs = items.reduce((max, { openedMs }) => Math.max(max, openedMs), 0)
   console.log(`\n${oneLine(`To dismiss all of these: phat deployments dismiss ${id} --until ${formatTime(newestMs)} --key-file KEY`)}`)

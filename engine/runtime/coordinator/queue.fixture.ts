@@ -1,5 +1,6 @@
 import { type Hex, hexToNumber, slice } from 'viem'
 import { vi } from 'vitest'
+import type { TypedValue } from '../../../bricks/kit/types/form-field'
 import { feedAbi } from '../../contracts/abi.gen'
 import type { DeploymentTerms, OwnerAct } from '../../protocol/deploy/act'
 import type { Graph } from '../../workflow/graph/graph'
@@ -81,6 +82,10 @@ export async function openQueue(coordinator: TestCoordinator, graph: Graph, term
       })
     },
     act: (action: 'run' | 'pause' | 'resume' | 'close') => engine.act(sign(owner.act(action, id).act)),
+    runForm(values: TypedValue[]) {
+      const text = { version: 2 as const, name: graph.name, address: owner.key }
+      return engine.act(sign({ ...owner.act('run', id).act, action: 'run', deployment: id, text, values }))
+    },
     retry(run: Hex, slot: number) {
       const text = { version: 2 as const, name: graph.name, address: owner.key }
       return engine.act(sign({ ...owner.act('run', id).act, action: 'retry', deployment: id, text, run, slot }))

@@ -110,6 +110,24 @@ test('a single payment is signed again once its source has moved on to another i
   payments.setSource(row('A-3', 1, '90'))
   await job.finish((await job.queue.retry(job.failed, 0)).run)
   expect(await job.paid()).toEqual([90, 0, 0, 0])
+  const { calls } = await installation.engine.readStoredCalls(job.queue.id, { run: job.failed, slot: 0 })
+  expect(calls).toEqual([{ id: 'A-2', to: payeeOf(1), payment: { amount: '410', asset: job.safe.token.toLowerCase() } }])
   await job.finish((await job.queue.retry(job.failed, 0)).run)
   expect([await job.paid(), await job.openItems()]).toEqual([[500, 0, 0, 0], []])
+})
+
+test('a list that a form’s run has fetched is not signed again, and the advice names the values', async () => {
+  const safe = await openSafe(payments.url)
+  const list = listGraph(safe)
+  const [form] = graphOf({ start: ['form@1', { fields: { round: 'text' } }] }, []).nodes
+  const job = await payments.deploy(safe, { ...list, nodes: [form, ...list.nodes.slice(1)] }, [])
+  payments.setSource(OLD_LIST)
+  const { run } = await job.queue.runForm([{ name: 'round', type: 'text', value: 'January' }])
+  await job.until(run, (detail) => detail.run.status === 'settling' || detail.run.endedMs !== null)
+  await payments.expire()
+  await job.finish(run)
+  await expect(job.queue.retry(run, 0)).rejects.toMatchObject({
+    code: 'retry_refused',
+    remedy: expect.stringContaining('round: "January"'),
+  })
 })

@@ -33,8 +33,9 @@ test.each([
 )
 
 test.each([
-  ['an expired call', {}, 1, {}],
-  ['a missed payday', { paydayMs: 5 }, 1, { paydayMs: 5 }],
+  ['an expired call, after its values are shown', {}, 0, {}],
+  ['a run for a list that is read again', { readsAgain: true, retryAfterMs: 2000 }, 1, { action: 'run' }],
+  ['a missed payday', { slot: -1, paydayMs: 5 }, 1, { paydayMs: 5 }],
   ['a call that may have been paid, after a declaration', { needsDeclaration: true }, 0, { unpaid: true }],
 ])('the owner signs %s', async (_, item, signedAtOnce, fields) => {
   const { onClick, run, sign } = renderButton(item)

@@ -2,7 +2,6 @@
 import { RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import { callApi, routes } from '@/app/_client/api'
-import { FormDialog } from '@/app/_client/form-dialog'
 import { toastProblem, useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import { announceProposal } from '@/app/_editor/deploy/approvers/announce-proposal'
@@ -15,30 +14,33 @@ import { Button } from '@/app/_ui/controls/button'
 import { formatUtc } from '@/app/_ui/format'
 import { toast } from '@/app/_ui/overlays/toast'
 import { useNow } from '@/app/_ui/use-now'
+import { SignAgainDialog } from './sign-again-dialog'
 import { openItemTexts } from './texts'
 
-/** Asks the owner’s wallet to sign the act `retry`, which signs an expired call again, retries an event or pays a missed payday. */
-export function SignAgainButton({
-  deployment,
-  item: { runId: run, slot, retryAfterMs, paydayMs, needsDeclaration },
-  label,
-}: {
-  deployment: Deployment
-  item: OpenItem
-  label?: string
-}) {
-  const texts = { ...openItemTexts.retry, ...(slot < 0 && openItemTexts.retryEvent), ...(paydayMs !== undefined && openItemTexts.payLate) }
+function textsOf({ slot, paydayMs, readsAgain }: OpenItem) {
+  const { retry, retryEvent, payLate, readAgain } = openItemTexts
+  return { ...retry, ...(slot < 0 && retryEvent), ...(paydayMs !== undefined && payLate), ...(readsAgain && readAgain) }
+}
+
+/**
+ * Asks the owner’s wallet to sign the act `retry`, which signs an expired call again, retries an event or pays a missed payday. To read a
+ * source again it signs the act `run`, whose text says what happens, and which nodes of every release accept.
+ */
+export function SignAgainButton({ deployment, item, label }: { deployment: Deployment; item: OpenItem; label?: string }) {
+  const { runId: run, slot, retryAfterMs, paydayMs, needsDeclaration, readsAgain } = item
+  const texts = textsOf(item)
+  const signsStoredValues = slot >= 0 && !readsAgain
   const { id, name, owner, instance, status, approvers } = deployment
   const { account, isGone } = useWallet()
   const walletRequest = useWalletRequest()
   const [isSigning, setSigning] = useState(false)
-  const [isDeclaring, setDeclaring] = useState(false)
-  const isValid = (useNow() ?? 0) <= (retryAfterMs ?? -1)
+  const [isReviewing, setReviewing] = useState(false)
+  const isValid = (useNow() ?? 0) <= (retryAfterMs ?? -1) && !readsAgain
   const mutation = useMutation(
     async (address: string) => {
       const signal = walletRequest.start()
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
-      const expiryMs = expiryOfAct({ action: 'retry' }, approvers, nowMs)
+      const expiryMs = expiryOfAct({ action: readsAgain ? 'run' : 'retry' }, approvers, nowMs)
       const envelope = { text: { version: 2 as const, name, address }, instance, owner, nonce: nextNonce, expiryMs }
       const call = {
         deployment: id,
@@ -47,8 +49,9 @@ export function SignAgainButton({
         ...(paydayMs !== undefined && { paydayMs }),
         ...(needsDeclaration && { unpaid: needsDeclaration }),
       }
+      const act = readsAgain ? { action: 'run' as const, ...envelope, deployment: id } : { action: 'retry' as const, ...envelope, ...call }
       setSigning(true)
-      const signed = await signAct({ action: 'retry', ...envelope, ...call }, signal).finally(() => setSigning(false))
+      const signed = await signAct(act, signal).finally(() => setSigning(false))
       const sent = await sendAct({ signed }, approvers, (body) => callApi(routes.runDeployment, { params: { id }, body }))
       if (!sent.isDone) return announceProposal(sent.proposal)
       const { runId } = sent.reply
@@ -58,7 +61,7 @@ export function SignAgainButton({
   )
   const reason = status !== 'running' ? texts.notRunning : isValid ? texts.tooEarly(formatUtc(retryAfterMs ?? 0)) : undefined
   function sign() {
-    setDeclaring(false)
+    setReviewing(false)
     if (account) mutation.run(account.address)
   }
   return (
@@ -68,22 +71,11 @@ export function SignAgainButton({
         icon={<RotateCcw size={14} aria-hidden="true" />}
         busy={mutation.busy}
         disabledReason={notOwnerReason(account, isGone, owner) ?? reason}
-        onClick={needsDeclaration ? () => setDeclaring(true) : sign}
+        onClick={signsStoredValues ? () => setReviewing(true) : sign}
       >
         {label ?? texts.label}
       </Button>
-      {isDeclaring && (
-        <FormDialog
-          title={texts.unpaid.title}
-          text={texts.unpaid.text}
-          mutation={{ busy: mutation.busy }}
-          submit={{ label: texts.unpaid.submit }}
-          onSubmit={sign}
-          onClose={() => setDeclaring(false)}
-        >
-          <p className="text-sm text-warn">{texts.unpaid.warning}</p>
-        </FormDialog>
-      )}
+      {isReviewing && <SignAgainDialog deploymentId={id} item={item} onSign={sign} onClose={() => setReviewing(false)} />}
       {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
     </div>
   )

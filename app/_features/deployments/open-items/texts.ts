@@ -45,6 +45,12 @@ export const openItemTexts = {
     done: 'A new run signs the call again',
     open: 'Open the run',
     failed: 'The call is not signed again',
+    stored: {
+      title: 'Sign these values again?',
+      text: 'They are stored with the run, and nothing is read again. Check that they are still right.',
+      failed: 'The stored values could not be loaded',
+      submit: 'Sign these values',
+    },
     unpaid: {
       title: 'Declare this call unpaid?',
       text: 'The chain has already accepted a call under this run’s id. Its values differ, or cannot be read.',
@@ -74,6 +80,13 @@ export const openItemTexts = {
     done: 'A new run pays the open items',
     failed: 'The payments are not retried',
     options: 'Other options',
+  },
+  readAgain: {
+    label: 'Read again and pay',
+    text: 'A new run reads the source again, and pays what it shows now. The old report is not signed again.',
+    notRunning: 'Resume the deployment first.',
+    done: 'A new run reads the source again, and pays what is owed now',
+    failed: 'The source is not read again',
   },
   payLate: { label: 'Pay now', done: 'A new run pays the missed payday', failed: 'The payday is not paid' },
   retryEvent: {

@@ -16,6 +16,7 @@ import { type Review, reviewProposal } from '../../approving/review-proposal'
 import { type Command, EXIT, onlyFile, UsageError } from '../../command'
 import { readAddress } from '../../deploying/approver-terms'
 import { KEY_OPTIONS, readKey } from '../../deploying/read-key'
+import { retryLines } from '../../deploying/retry-preview'
 import { changeLines } from '../../deploying/run-values'
 import { confirm } from '../../terminal/confirm'
 import { quoteWord } from '../../terminal/quote-word'
@@ -129,7 +130,8 @@ Exit 0: shown or approved. 3: the proposal does not verify or is closed, the nod
     }
     const changes =
       'values' in act ? changeLines(act.values, source.reported?.currentValues).map((line) => `Says the installation: ${line}`) : []
-    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal, notes, checkLines), ...changes, ''].join('\n'))
+    const retried = source.reported?.retry ? ['Says the installation:', ...retryLines(source.reported.retry)] : []
+    console[json ? 'error' : 'log']([...reviewLines(review, source.rehearsal, notes, checkLines), ...changes, ...retried, ''].join('\n'))
     const key = signer?.owner ?? given?.key
     if (!key) return report(source.state, review.approvals)
 

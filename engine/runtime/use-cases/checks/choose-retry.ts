@@ -2,6 +2,7 @@
 // workflow, so it also holds for items of earlier releases and for pruned runs.
 
 import type { Hex } from 'viem'
+import { Fault } from '../../../../bricks/kit'
 import type { DeploymentRecord, RunRecord } from '../../../interfaces'
 import { writeOfSlot } from '../../../protocol/agree/due-rows'
 import { findRereadingObstacle, type RereadingObstacle } from '../../../protocol/attest/rereading'
@@ -50,6 +51,13 @@ export async function chooseRetry(
   const isStillPolled = trigger && polledPaymentOfJob(deps, newest, job)
   const obstacle = isStillPolled ? findRereadingObstacle(trigger, newest.bundle.content, deps.catalogue) : 'job_removed'
   return obstacle ? { kind: 'refused', reason: NOT_SIGNED_AGAIN, remedy: remedyOf(obstacle, run) } : { kind: 'read_again' }
+}
+
+/** Like {@link chooseRetry}, for a deployment’s id. @throws {Fault} `deployment_unknown`. */
+export async function chooseRetryOf(deps: Deps, id: Hex, report: ReportRef): Promise<RetryChoice> {
+  const deployment = await deps.store.deployment(id)
+  if (!deployment) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
+  return chooseRetry(deps, deployment, report)
 }
 
 /** Follows a report back through its retries, as far as their runs are stored. */

@@ -1,0 +1,64 @@
+import { type Hex, zeroAddress } from 'viem'
+import { hex32, type OpenItem, type RetryPreview } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import type { StoredCall } from '@/engine/server'
+import type { RequestWithHeaders } from '../access/roles'
+import { isWithheld } from '../access/withheld'
+import type { Call, Reply } from '../http/use-case'
+import { installation } from '../installation'
+import { findTokenSymbols } from '../queries/results/token-symbols'
+
+const READ_AGAIN = 'A retry reads the source again and pays what it shows then, as any later run does. The old report is not signed again.'
+
+/** Advice that items have stored, and that is wrong for a report whose source is read again. */
+const SIGNING_ADVICE = [
+  'Otherwise, once the report has expired, you can declare the call unpaid and have it signed again.',
+  'Once the report has expired, you can have the call signed again.',
+  'A call that is signed again runs no steps after the write.',
+  'The steps that need only its summary then run again.',
+]
+
+type StoredItem = { runId: string; slot: number; canRetry: boolean; remedy: string }
+type RetryFields = Partial<Pick<OpenItem, 'canRetry' | 'readsAgain' | 'needsDeclaration' | 'remedy'>>
+
+/** Returns the fields of an open item that change if its report came from a source, and so is not signed again. */
+export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, remedy }: StoredItem): Promise<RetryFields> {
+  if (!canRetry || slot < 0) return {}
+  const choice = await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot })
+  if (choice.kind === 'sign_stored') return {}
+  const kept = SIGNING_ADVICE.reduce((text, advice) => text.replace(advice, ''), remedy).replace(/ {2,}/g, ' ')
+  const withAdvice = (advice: string) => `${kept.trim()} ${advice}`.trim()
+  if (choice.kind === 'read_again') return { readsAgain: true, needsDeclaration: undefined, remedy: withAdvice(READ_AGAIN) }
+  return { canRetry: false, needsDeclaration: undefined, remedy: withAdvice(`${choice.reason} ${choice.remedy}`) }
+}
+
+/** Says what the retry of a report would do. @throws {Fault} `deployment_unknown`, `retry_refused`. */
+async function describeRetry(deployment: Hex, report: { run: Hex; slot: number }, request: RequestWithHeaders): Promise<RetryPreview> {
+  const choice = await installation().chooseRetry(deployment, report)
+  if (choice.kind === 'refused') throw new Fault('retry_refused', choice.reason, { remedy: choice.remedy })
+  if (choice.kind === 'read_again') return { readsAgain: true, calls: [] }
+  const { calls, account } = await installation().readStoredCalls(deployment, report)
+  const { symbolOf } = await findTokenSymbols(account ? [account] : [])
+  // The calls are public once they are sent, but the chain has only the hashes of their ids.
+  const hidesIds = await isWithheld(request, `deployment:${deployment}`)
+  function summaryOf({ to, payment, call }: StoredCall): string {
+    if (!payment || !account) return `Call ${call} on ${to}`
+    const { amount, asset } = payment
+    const sent =
+      asset === zeroAddress ? `${amount} of the chain’s coin` : `${amount} ${symbolOf(account.chain, asset) ?? 'tokens'} (${asset})`
+    return call ? `Call ${call} on ${to}, with ${sent}` : `Send ${sent} to ${to}`
+  }
+  return { readsAgain: false, calls: calls.map((call) => ({ ...call, ...(hidesIds && { id: null }), summary: summaryOf(call) })) }
+}
+
+/** Says what a proposed retry would do. Returns undefined if it would now be refused, because its proposal must still be readable. */
+export const describeProposedRetry = (act: { deployment: Hex; run: Hex; slot: number }, request: RequestWithHeaders) =>
+  describeRetry(act.deployment, { run: act.run, slot: act.slot }, request).catch((error: unknown) => {
+    if (!(error instanceof Fault)) throw error
+    return undefined
+  })
+
+/** Returns the values that the retry of an open item would sign. @throws {Fault} `deployment_unknown`, `retry_refused`. */
+export async function previewRetry({ params: { id }, query }: Call<'previewRetry'>, request: Request): Reply<'previewRetry'> {
+  return describeRetry(id, { run: query.runId, slot: query.slot }, request)
+}
