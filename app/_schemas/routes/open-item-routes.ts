@@ -29,7 +29,7 @@ export const openItemRoutes = {
     query: retryPreviewQuery,
     reply: retryPreviewSchema,
     problems: ['deployment_unknown', 'retry_refused'],
-    access: allow.deployment.editors,
+    access: allow.deployment.viewers,
   }),
   reviewHeldCalls: defineRoute('POST', 'deployments/{id}/held-calls', {
     tag: 'Deployments',
