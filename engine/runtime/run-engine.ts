@@ -9,6 +9,7 @@ import { startCallScan } from './fence/scan-loop'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
+import { startPaymentSync } from './payments/sync/sync-payments'
 import { startPauseAdoption } from './recovery/adopt-pauses'
 import { startRecallLoop } from './recovery/calls/recall-loop'
 import { startCopyLoop } from './recovery/copy-loop'
@@ -63,6 +64,7 @@ export async function runEngine(
   const copies = startCopyLoop(deps)
   const lostPauses = startPauseAdoption(deps)
   const callScan = startCallScan(deps)
+  const paymentSync = startPaymentSync(deps)
   const recalls = startRecallLoop(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
@@ -73,6 +75,7 @@ export async function runEngine(
       handovers.kick()
       copies.kick()
       recalls.kick()
+      paymentSync.kick()
       for (const chain of deps.substrateChains.keys()) watchers.kick(chain)
     }),
     listenForReorgs(deps),
@@ -100,6 +103,7 @@ export async function runEngine(
         lostPauses.stop(),
         recalls.stop(),
         callScan.stop(),
+        paymentSync.stop(),
         dispatcher.stop(),
       ])
       await watchers.stop()

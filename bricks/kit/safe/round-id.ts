@@ -35,3 +35,9 @@ const isControl = (character: string): boolean => character < ' ' || (character 
  * idInRound('0xAB', 'january 2027') // => '0xab @ january 2027'
  */
 export const idInRound = (id: string, round: string): string => `${foldId(id, false)} ${SEPARATOR} ${round}`
+
+/** Returns the round of an id that `idInRound` has made, or undefined if the id has none. */
+export function roundOfId(id: string): string | undefined {
+  const [, round] = new RegExp(` ${SEPARATOR} ([^${SEPARATOR}]+)$`).exec(id) ?? []
+  return round
+}

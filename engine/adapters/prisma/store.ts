@@ -30,6 +30,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPayListStore, type PayListStore } from './stores/pay-list-store'
+import { createPaymentScanStore, type PaymentScanStore } from './stores/payment-scan-store'
 import { createPaymentStore, type PaymentStore } from './stores/payment-store'
 import { createProposalStore, type ProposalStore } from './stores/proposal-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
@@ -73,6 +74,7 @@ export type * from './stores/node-copy-store'
 export type * from './stores/node-task-store'
 export type * from './stores/open-item-store'
 export type * from './stores/operator-store'
+export type { PayingDeployment, PaymentCursor } from './stores/payment-scan-store'
 export type * from './stores/proposal-store'
 export type * from './stores/publication-store'
 export type * from './stores/rejection-store'
@@ -106,6 +108,7 @@ export interface Store
     OpenItemStore,
     PayListStore,
     PaymentStore,
+    PaymentScanStore,
     ProposalStore,
     ApproverKeyStore,
     PublicationStore,
@@ -204,6 +207,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createOpenItemStore(db),
     ...createPayListStore(db),
     ...createPaymentStore(db),
+    ...createPaymentScanStore(db),
     ...createProposalStore(db),
     ...createApproverKeyStore(db),
     ...createPublicationStore(db),

@@ -6,8 +6,8 @@ import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { DELIVERY_SELECTORS, type DeliveryEvent, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 
 /** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
-const FIRST_RANGE = 10_000n
-const RANGE_DIVISOR = 5n
+export const FIRST_RANGE = 10_000n
+export const RANGE_DIVISOR = 5n
 /**
  * A search gets the requests for this much history at a range that public nodes accept. That covers a nightly backup which is restored a
  * day late. A longer search is given up, because the run’s report would expire before it ends.
