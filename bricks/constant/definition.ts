@@ -32,6 +32,7 @@ export const shared = {
   needs: [],
   inputs: {},
   outputs: ({ config }) => ({ value: config.type }),
+  data: { settingRoles: (config) => ({ content: config }) },
   summaryPhrase: ({ value }) => `use the constant ${shorten(value)}`,
   editor: {
     subtitle: ({ value }) => shorten(value),

@@ -29,6 +29,12 @@ const csv = defineBrick({
   settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] } },
   data: {
     parsedFormat: 'CSV',
+    settingRoles(config) {
+      const { where, take, empty, totals, ...content } = config
+      // For a single cell, “Rows where” may choose the field that is read, as in a table of names and values.
+      const outputsList = config.column === '' || take === 'all'
+      return outputsList ? { content, selection: { where, empty, totals } } : { content: config }
+    },
     rowChoice: ({ column, where, take, empty, fillValues }) =>
       column === ''
         ? undefined

@@ -10,6 +10,7 @@ import { typeOfChoice } from './convert'
 import { earlierVersions } from './earlier'
 import { withEmptyValues } from './empty-value'
 import { select } from './select'
+import { settingRoles } from './setting-roles'
 import { asJson } from './take-from'
 import { withStandardDefaults } from './typed-defaults'
 import { withTextTypes } from './typed-value'
@@ -59,6 +60,7 @@ const jsonSelect = defineBrick({
   },
   check: ({ config }) => checkSettings(config),
   data: {
+    settingRoles,
     keepsWhole: ({ path }) => pathName(path) === '',
     // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
     itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),

@@ -34,6 +34,8 @@ const NUMBERS = { items: ['decimal'] }
 
 const READING: Reading = { hasTimes: true, readText: readTypedText }
 
+const keepsItems = ({ operation }: ListConfig): boolean => ['filter', 'sort', 'slice', 'unique'].includes(operation)
+
 const list = defineBrick({
   id: 'list',
   version: 3,
@@ -83,7 +85,12 @@ const list = defineBrick({
   data: {
     listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
     itemUse,
-    keepsItems: ({ operation }) => ['filter', 'sort', 'slice', 'unique'].includes(operation),
+    keepsItems,
+    settingRoles(config) {
+      if (!keepsItems(config)) return undefined
+      const { items, ...selection } = config
+      return items === 'any' ? { selection } : { content: { items }, selection }
+    },
   },
   codes: {
     bad_list: {

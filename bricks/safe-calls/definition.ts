@@ -19,6 +19,7 @@ import { inputsOf, readableCalls, wiredArguments } from './listed-calls'
 import { checkPayday } from './payday'
 import { resultsOf } from './results'
 import { roundSourceOf, warnOfRecipientIds } from './rounds'
+import { settingRoles } from './setting-roles'
 
 const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
 
@@ -110,6 +111,7 @@ export const shared = defineBrick({
     searchPresets: [{ terms: ['pay each', 'pay a list', 'payouts', 'payroll', 'airdrop'], settings: { forEach: true } }],
   },
   codes: { ...codes, ...filterCodes },
+  data: { settingRoles },
   settle: singleReport,
 })
 

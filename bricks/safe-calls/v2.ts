@@ -38,6 +38,7 @@ export function payingRows(listRules: ListRules): { data: DataTraits<SafeCallsV2
     context.config.forEach ? readRows(context, listRules).filter(({ refusal }) => !refusal) : encodeItems(context)
   return {
     data: {
+      ...shared.data,
       payList: (config) => (config.forEach ? { ...payListOf(config), ...listRules } : undefined),
       columnSettings,
       previewRows: (config, rows, filterFields = []) =>

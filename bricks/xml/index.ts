@@ -26,6 +26,7 @@ const xml = defineBrick({
   settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] }, decimalMark: { as: ['decimal'] } },
   data: {
     parsedFormat: 'XML',
+    settingRoles: (config) => ({ content: config }),
     rowChoice: ({ path, take, empty, fillValues }) =>
       path === ''
         ? undefined

@@ -13,6 +13,14 @@ export interface Product {
   isScaled: boolean
 }
 
+/** A brick’s settings, or parts of them, by what a change does. One that is in neither group only limits spending, as an allowance does. */
+export interface SettingRoles {
+  /** What decides the content of each row or call. It is absent if the brick outputs rows of its input as they are. */
+  content?: Readonly<Record<string, unknown>>
+  /** What decides only which rows are passed on or paid, such as a filter. */
+  selection?: Readonly<Record<string, unknown>>
+}
+
 /** What a brick does with the numbers, lists and documents that it receives. The compiler follows values through a workflow with it. */
 export interface DataTraits<Config> {
   /** The input whose value is a key that identifies something. The workers must report it identically. */
@@ -39,6 +47,11 @@ export interface DataTraits<Config> {
   itemFilter?(config: Config): ItemFilter
   /** Whether the result is a list of unchanged items of the input list. */
   keepsItems?(config: Config): boolean
+  /**
+   * For writes, and for transforms that only copy values from their input or their settings. A transform that may compute a value returns
+   * undefined, because it could make up a payment’s id. Without roles, every setting counts as content.
+   */
+  settingRoles?(config: Config): SettingRoles | undefined
   /** For triggers and sources: the origin of each output that is not a `field`. */
   origins?(config: Config): Readonly<Record<string, ValueOrigin>>
   /** Set if the outputs come from an EVM contract, which counts time in Unix seconds. */

@@ -3,7 +3,7 @@ import { filtersIn, keysOf, queriesIn, readsRoot } from './json-path-conditions'
 
 const { InfixExpression, LogicalExpression, NumberLiteral, RelativeQuery, StringLiteral } = jsonpath.expressions
 const { FilterQuery, FunctionExtension, PrefixExpression } = jsonpath.expressions
-const { FilterSelector, NameSelector } = jsonpath.selectors
+const { FilterSelector, NameSelector, WildcardSelector } = jsonpath.selectors
 
 type Filter = jsonpath.selectors.FilterSelector
 type Expression = jsonpath.expressions.FilterExpression
@@ -55,6 +55,17 @@ export function selectsItemsByName({ segments }: JSONPathQuery): boolean {
   if (!only || other || only.toString().startsWith('..')) return false
   const tests = filtersIn(only).map(({ expression }) => expression.expression)
   return tests.every((test) => !readsRoot(test) && queriesIn(test).every((query) => typeof keysOf(query)[0] === 'string'))
+}
+
+/** Writes a query in one notation, with a wildcard in place of each filter. */
+export function unfilteredPathOf({ segments }: JSONPathQuery): string {
+  const texts = segments.map((segment) => {
+    const text = segment.toString({ form: 'canonical' })
+    const takesAnyItem = segment.selectors.every((each) => each instanceof FilterSelector || each instanceof WildcardSelector)
+    if (!takesAnyItem) return text
+    return text.startsWith('..') ? '..[*]' : '[*]'
+  })
+  return `$${texts.join('')}`
 }
 
 function fieldsIn(expression: Expression): string[] {

@@ -4,7 +4,7 @@ import { Fault } from '../fault'
 import { suggestJsonPath } from '../fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
 import { type AbsentField, absentFieldsOf } from './json-path-absent'
-import { filteredFieldsOf, selectsItemsByName } from './json-path-filters'
+import { filteredFieldsOf, selectsItemsByName, unfilteredPathOf } from './json-path-filters'
 import { type PathGap, queryWithGaps } from './json-path-gaps'
 import { keysOf } from './key-order'
 
@@ -28,6 +28,8 @@ export interface CompiledPath {
   selectsItemsByName(): boolean
   /** Returns the fields whose absence lets an item pass one of those filters. */
   absentFields(): AbsentField[]
+  /** Returns a text that is equal for queries which differ only in their filters or their notation. */
+  unfilteredPath(): string
 }
 
 const MAX_PATH_LENGTH = 2000
@@ -79,6 +81,7 @@ function bind(path: string): CompiledPath {
       ),
     filteredFields: () => filteredFieldsOf(query),
     selectsItemsByName: () => selectsItemsByName(query),
+    unfilteredPath: () => unfilteredPathOf(query),
     absentFields: () => absentFieldsOf(query, path, (item, evaluate) => run(item, Object.keys, evaluate)),
   }
 }

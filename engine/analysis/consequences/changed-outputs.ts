@@ -8,6 +8,7 @@ import {
   brickOf,
   catalogue,
   changedSettings,
+  changesRole,
   describeSetting,
   longestPauseOf,
   matchSteps,
@@ -115,8 +116,11 @@ function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): 
     const { isHarmful, risk } = isRepeatedMore ? ({ isHarmful: true, risk: 'rate' } as const) : judgeSetting(was, now, key)
     if (!isHarmful) return []
     const cause = describeSetting(was, now, key)
-    // A write’s own settings determine the bytes that its receiver decodes.
-    return [risk ? texts.guards.loosened(risk, cause) : { cause, breaksConsumers: now.kind === 'settle' }]
+    if (risk) return [texts.guards.loosened(risk, cause)]
+    if (now.kind !== 'settle') return [{ cause }]
+    // A write’s content determines the bytes that its own receiver decodes, and not those of the steps after it.
+    if (changesRole(was, now, key, 'content')) return [{ cause, breaksConsumers: now === output }]
+    return now === output && changesRole(was, now, key, 'selection') ? [{ cause }] : []
   })
   if (changedSettings(was, now).includes('sources'))
     for (const { cause, risk } of judgeEntries(was, now)) changes.push(risk ? texts.guards.loosened(risk, cause) : { cause })

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { bricks } from '../../../bricks'
 import { type Brick, canonicalJson, settingApplies } from '../../../bricks/kit'
+import type { SettingRoles } from '../../../bricks/kit/definition/data'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
@@ -89,6 +90,18 @@ export const changedSettings = memoize((was: BundleStep, now: BundleStep): strin
     canonicalJson(step.config[key] ?? brickOf(other)?.config.shape[key]?.safeParse(undefined).data ?? null)
   return Object.keys({ ...was.config, ...now.config }).filter((key) => isInUse(now, key) && read(was, now, key) !== read(now, was, key))
 })
+
+/** Returns a step’s settings in one role. If its brick declares no roles, all are content. */
+export function settingsInRole(step: BundleStep, role: keyof SettingRoles): Readonly<Record<string, unknown>> {
+  const roles: SettingRoles = brickOf(step)?.data?.settingRoles?.(step.config) ?? { content: step.config }
+  return roles[role] ?? {}
+}
+
+/** Whether the part of a changed setting that has this role differs. */
+export function changesRole(was: BundleStep, now: BundleStep, key: string, role: keyof SettingRoles): boolean {
+  const read = (step: BundleStep) => canonicalJson(settingsInRole(step, role)[key] ?? null)
+  return read(was) !== read(now)
+}
 
 const numbersSchema = z.record(z.string(), z.number())
 

@@ -5,17 +5,18 @@ import { ownEntryOf } from '../graph/of-node'
 import { listedReadingsOf, wiredReadingsOf } from './confirmed-readings'
 
 type Content = Pick<BundleContent, 'plan' | 'types'>
+type Settings = { config: Readonly<Record<string, unknown>> }
 
 /** Whether two steps agree on the settings that both have. A newer brick version may add settings. */
-export const hasSameSettings = ({ config: old }: BundleStep, { config: now }: BundleStep): boolean =>
+export const hasSameSettings = ({ config: old }: Settings, { config: now }: Settings): boolean =>
   Object.entries(old).every(([name, value]) => !Object.hasOwn(now, name) || canonicalJson(value) === canonicalJson(now[name]))
 
 /**
- * Returns a function that tells whether an input gets the same value from the same data in two versions: it has the same type, and comes
+ * Returns a function that tells whether an output has the same value from the same data in two versions: it has the same type, and comes
  * from the same bricks and ports. Step ids do not count. Neither do the settings of bricks that only fetch, agree on or hold back a value,
  * such as a URL or a timeout. A brick that lists its sources is compared by what it reads from them.
  */
-export function compareInputs(running: Content, next: Content): (old: BundleStep, now: BundleStep, port: string) => boolean {
+export function compareOutputs(running: Content, next: Content): (was: PortRef | undefined, is: PortRef | undefined) => boolean {
   const [oldSteps, newSteps] = [running, next].map(({ plan }) => new Map(plan.steps.map((step) => [step.id, step])))
   // Branches that join again would otherwise be compared once for each path.
   const compared = new Map<string, boolean>()
@@ -39,8 +40,11 @@ export function compareInputs(running: Content, next: Content): (old: BundleStep
     return ports.every((port) => isSameOutput(ownEntryOf(old.inputs, port), ownEntryOf(now.inputs, port)))
   }
 
-  return (old, now, port) => {
-    const [was, is] = [ownEntryOf(old.inputs, port), ownEntryOf(now.inputs, port)]
-    return isSameOutput(was, is) && running.types[`${was?.node}.${was?.port}`] === next.types[`${is?.node}.${is?.port}`]
-  }
+  return (was, is) => isSameOutput(was, is) && running.types[`${was?.node}.${was?.port}`] === next.types[`${is?.node}.${is?.port}`]
+}
+
+/** Like `compareOutputs`, for what is wired to an input of two steps. */
+export function compareInputs(running: Content, next: Content): (old: BundleStep, now: BundleStep, port: string) => boolean {
+  const isSameOutput = compareOutputs(running, next)
+  return (old, now, port) => isSameOutput(ownEntryOf(old.inputs, port), ownEntryOf(now.inputs, port))
 }

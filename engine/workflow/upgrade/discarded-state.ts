@@ -1,6 +1,7 @@
 import type { BundleContent, BundleStep } from '../bundle/bundle'
 import { accountOf } from '../compile/accounts'
 import { type Catalogue, findBrick } from '../compile/catalogue'
+import { hasSameIds } from './compare-ids'
 import { compareInputs, hasSameSettings } from './compare-inputs'
 
 /** One version of a deployment. `calls` are the ids of its steps that write to anything but a feed. */
@@ -73,17 +74,14 @@ export function listDiscardedState(
 
   /** The chain keeps paid ids by Safe and job, so they survive a renamed brick and a changeover. */
   function lostIds(step: BundleStep): DiscardedState[] {
-    const was = accountOf(running.content, catalogue, step.id)
-    if (!was?.ids) return []
+    if (!accountOf(running.content, catalogue, step.id)?.ids) return []
     const jobOf = ({ content }: VersionSteps, { id }: BundleStep) => {
       const account = accountOf(content, catalogue, id)
       return account && `${account.chain}/${account.safe}/${account.job}`
     }
     const same = newSteps.find((now) => jobOf(next, now) === jobOf(running, step))
     if (same) {
-      const is = accountOf(next.content, catalogue, same.id)?.ids
-      const hasSameRounds = is?.round?.field === was.ids.round?.field && is?.round?.input === was.ids.round?.input
-      const isSame = is?.input === was.ids.input && is.field === was.ids.field && hasSameRounds && isSameInput(step, same, is.input)
+      const isSame = hasSameIds({ content: running.content, node: step.id }, { content: next.content, node: same.id }, catalogue)
       return isSame ? [] : [{ step, cause: 'ids', calls: [same.id] }]
     }
     const oldJobs = oldSteps.flatMap((old) => jobOf(running, old) ?? [])

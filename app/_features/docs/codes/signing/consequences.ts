@@ -23,7 +23,8 @@ export const consequenceCodes: CodeGroup = {
     },
     call_encoding_changed: {
       title: 'A call is encoded differently',
-      cause: 'A write’s decimals, report layout or other settings change. Its receiver may reject it or read wrong amounts.',
+      cause:
+        'A write’s decimals, report layout, arguments or other settings that decide its data change. Its receiver may reject it or read wrong amounts.',
       remedy: 'Undo the change, unless the receiver expects it.',
     },
     receiver_dropped: {
