@@ -13,6 +13,7 @@ export const unknownCallSchema = z.object({
   delivered: z.boolean(),
   work: z.string().nullable(),
   summary: z.string(),
+  hasKnownIds: z.boolean(),
   status: z.enum(['open', 'seen', 'recalled', 'matched']),
   updatedMs: z.coerce.number(),
   matchedBy: z.string().nullable(),

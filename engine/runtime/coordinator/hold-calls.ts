@@ -12,7 +12,7 @@ import type { SlotResult } from '../runs/results/slot-results'
 import { statesOf } from '../runs/state'
 import { completeStateProof, nullIfFault } from './adopt-delivery'
 
-const RESUBMIT_REMEDY = 'Resuming calls does not repeat this run. If its work is still missing, have it submitted as new work.'
+const RESUBMIT_REMEDY = 'This run is not repeated, even if you resume calls. If its work is still missing, have it submitted as new work.'
 
 /**
  * Cancels a run whose reports are all held, and returns whether it did. That happens before any report is signed, because anyone could deliver

@@ -6,14 +6,15 @@ import type { UnknownCall } from '../../protocol/health/fence'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
+import { hasCopiedIds } from '../../workflow/compile/copied-ids'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { describeCall } from './describe-call'
-import { guardedWritesOf, isDeduplicating, relatedIdsOf } from './guarded-calls'
+import { guardedWritesOf, isDeduplicating, isPaidByCopiedIds, relatedIdsOf } from './guarded-calls'
 import { type CallFacts, type CallHold, judgeCall } from './judge-call'
-import { type Fence, invalidateFence, readFence } from './read-fence'
+import { type Fence, invalidateFence, letsCopiedIdsPass, readFence } from './read-fence'
 import { awaitRefresh, refreshScan } from './scan-loop'
 
 /** After a restore, a run waits this long for the search, before it gives up its place and tries again later. */
@@ -41,6 +42,7 @@ export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promi
   fence = await readFence(deps, version)
   if (fence.state === 'searching' && (isQueued || clock.nowMs() < run.createdMs + terms.validityMs))
     return 'the chain has been searched for the calls since the restored backup'
+  if (letsCopiedIdsPass(fence) && guarded.every(({ node }) => hasCopiedIds(version.bundle.content, catalogue, node))) return undefined
   const isHeld = fence.state === 'up' && isQueued && !(await mayHaveRunBefore(deps, loaded, fence))
   return isHeld ? 'the owner resumes the deployment’s calls' : undefined
 }
@@ -81,7 +83,15 @@ export async function findCallHolds(deps: RuntimeDeps, loaded: LoadedRun, report
       attemptIds,
       nowMs: clock.nowMs(),
       validityMs: version.terms.validityMs,
-      call: { run: run.id, slot, receiver, work, summary, isKeyed: isKeyed(batchOf(report)) },
+      call: {
+        run: run.id,
+        slot,
+        receiver,
+        work,
+        summary,
+        isKeyed: isKeyed(batchOf(report)),
+        hasCopiedIds: isPaidByCopiedIds(catalogue, version, report),
+      },
       unknown: (await store.findUnknownCalls(run.deploymentId, attemptIds, work)).filter((one) => one.chain === chain),
       siblingSlots: calls.flatMap((other) => (other !== report && other.receiver === receiver ? other.slot : [])),
       origin: originOf(deps, loaded),

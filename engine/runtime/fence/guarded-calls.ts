@@ -3,6 +3,8 @@ import type { RunRecord } from '../../interfaces'
 import { retryKey } from '../../protocol/attest/retry'
 import type { WritePolicy } from '../../protocol/delivery/policy'
 import { runIdOf } from '../../protocol/observe/witness'
+import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
+import { hasCopiedIds } from '../../workflow/compile/copied-ids'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { attemptIdsOf, MAX_RETRY_DEPTH } from '../relayer/written-before-restore'
 import type { LoadedVersion } from '../runs/load'
@@ -16,6 +18,20 @@ export function guardedWritesOf(catalogue: Catalogue, version: Version): WritePo
   return policyOfVersion(catalogue, version).writes.filter(
     ({ node, isLatestValue }) => !isLatestValue && !settlements.some((point) => point.node === node && (point.feed || point.answer)),
   )
+}
+
+/** Whether a call pays only ids that this version copies from its source, so that the Safe’s module refuses every repeat of its work. */
+export function isPaidByCopiedIds(
+  catalogue: Catalogue,
+  { bundle: { content } }: Version,
+  { chain, receiver, payload }: { chain: string; receiver: string; payload: Hex | null },
+): boolean {
+  const batch = payload ? batchOf({ receiver, payload }) : undefined
+  if (!isKeyed(batch)) return false
+  const point = content.settlements.find(
+    ({ account }) => account?.chain === chain && account.safe === batch.safe && account.job === batch.job,
+  )
+  return point !== undefined && hasCopiedIds(content, catalogue, point.node)
 }
 
 /** Whether a workflow relies on its state to do each piece of work once, as with Dedupe or Only once. */

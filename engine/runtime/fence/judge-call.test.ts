@@ -10,6 +10,7 @@ const UP = { state: 'up', isSearched: true, hasUnreadable: false }
 const call = { run: 'own', slot: 0, receiver: 'shop', work: 'order', summary: 'pay(2)', isKeyed: false }
 const lost = { ...call, runId: 'lost', status: 'seen', delivered: true, hash: '', timeMs: 0, updatedMs: 0, matchedBy: null }
 const facts = { call, fence: { ...UP, state: 'down' }, attemptIds: ['retry'], siblingSlots: [], origin: 'other', repeatedBy: null }
+const COPIED = { call: { ...call, isKeyed: true, hasCopiedIds: true } }
 const SENDER = { origin: 'queued', repeatedBy: 'sender' }
 
 test.each([
@@ -37,6 +38,11 @@ test.each([
   ['a message whose reverted call can be redelivered', { ...SENDER, nowMs: 1 }, [{ delivered: false }], 'call_repeats', 1],
   ['a message whose reverted call has expired', SENDER, [{ delivered: false }], undefined, 0],
   ['a payment whose id the chain checks', { ...SENDER, call: { ...call, isKeyed: true } }, [{}], undefined, 0],
+  ['ids from the source beside a lost call without an id', { ...COPIED, fence: UP }, [], undefined, 0],
+  ['ids from state behind the fence', { call: { ...call, isKeyed: true }, fence: UP }, [], 'calls_held', 0],
+  ['ids from the source after a lost upgrade', { ...COPIED, fence: { ...UP, hasOtherIds: true } }, [], 'calls_held', 0],
+  ['ids from the source on a chain that is not searched', { ...COPIED, fence: { ...UP, isSearched: false } }, [], 'calls_held', 0],
+  ['ids from the source under a used run id', COPIED, [{ runId: 'own', work: 'other' }], 'calls_held', 0],
   ['a list that now needs fewer reports', { ...SENDER, call: { ...call, isKeyed: true } }, [{ runId: 'own', slot: 1 }], undefined, 0],
   ['a retry of work that a lost run has done', { ...SENDER, origin: 'retry' }, [{}], 'call_repeats', 1],
   ['a retry of a call that was held as a repeat', { ...SENDER, origin: 'retry' }, [{ status: 'matched', matchedBy: 'held' }], undefined, 0],

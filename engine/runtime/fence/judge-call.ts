@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { describeTimeOfCall, type UnknownCall } from '../../protocol/health/fence'
-import type { Fence } from './read-fence'
+import { type Fence, letsCopiedIdsPass } from './read-fence'
 import { ANY_SLOT } from './record-calls'
 
 /** A sender’s message counts as a possible repeat for this long after the owner has resumed calls. */
@@ -8,8 +8,9 @@ const REPEAT_WINDOW_MS = 7 * 86_400_000
 
 /** What decides whether a call may be made. */
 export interface CallFacts {
-  fence: Pick<Fence, 'state' | 'isSearched' | 'hasUnreadable'>
-  call: { run: Hex; slot: number; receiver: string; work: Hex; summary: string; isKeyed: boolean }
+  fence: Pick<Fence, 'state' | 'isSearched' | 'hasUnreadable' | 'hasOtherIds'>
+  /** `isKeyed`: the chain checks its ids. `hasCopiedIds`: they also come unchanged from its source, and so are the same after a restore. */
+  call: { run: Hex; slot: number; receiver: string; work: Hex; summary: string; isKeyed: boolean; hasCopiedIds: boolean }
   /** The unknown calls on the call’s chain that have its work, its run’s id, or one of `attemptIds`. */
   unknown: readonly UnknownCall[]
   /** The ids of the call’s retries, and of the other attempts at its event. */
@@ -46,7 +47,8 @@ export function judgeCall(facts: CallFacts): { hold?: CallHold; matches: Unknown
   const twins = call.isKeyed ? [] : unknown.filter((one) => one !== own && isTwin(one, facts))
   const [twin] = twins
   const isNewForm = origin === 'form' && fence.isSearched && !fence.hasUnreadable && !twin
-  if (fence.state !== 'down' && !isNewForm) return { hold: held(facts, twin), matches: [] }
+  const isGuardedByChain = call.hasCopiedIds && letsCopiedIdsPass(fence)
+  if (fence.state !== 'down' && !isNewForm && !isGuardedByChain) return { hold: held(facts, twin), matches: [] }
   const repeated = twins.filter((one) => canComeAgain(one, facts))
   const first = repeated.find(({ matchedBy }) => matchedBy === call.run) ?? repeated[0]
   // A source shows one piece of work at a time, whereas a sender repeats each of its messages.

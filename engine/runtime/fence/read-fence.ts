@@ -16,6 +16,10 @@ export interface Fence extends FenceSummary {
   cursors: Cursor[]
 }
 
+/** Whether payments whose ids come unchanged from their source may go on: the chain shows nothing that may have paid them under other ids. */
+export const letsCopiedIdsPass = ({ isSearched, hasOtherIds }: Pick<Fence, 'isSearched' | 'hasOtherIds'>): boolean =>
+  isSearched && !hasOtherIds
+
 const fences = createLruCachePerDeps<{ version: number; untilMs: number; fence: Promise<Fence> }>(10_000)
 
 /** Makes the next `readFence` ask the database. */

@@ -11,7 +11,8 @@ import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import { isPrepared, type LoadedVersion, withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { describeCall } from './describe-call'
-import { retryIdsOf } from './guarded-calls'
+import { isPaidByCopiedIds, retryIdsOf } from './guarded-calls'
+import { skipUsedNonces } from './skip-used-nonces'
 
 /** The slot of a call on a Substrate chain, which shows only its run. */
 export const ANY_SLOT = -1
@@ -23,7 +24,7 @@ export interface ChainCall extends Pick<UnknownCall, 'slot' | 'receiver' | 'hash
   deployment: Hex
   run: Hex
   /** Reads the details that cost further requests. Returns null if the call turns out to be a feed write. */
-  read(): Promise<{ timeMs: number; payload: Hex | null } | null>
+  read(): Promise<{ timeMs: number; payload: Hex | null; bundle?: Hex | undefined } | null>
 }
 
 /** Stores those of a deployment’s calls that none of its runs has made. `calls` are in the chain’s order. It is idempotent. */
@@ -35,6 +36,7 @@ export async function recordUnknownCalls(deps: RuntimeDeps, loaded: LoadedVersio
     const isRecalled = await loadRecallRule(deps, loaded)
     const retried = new Map((await store.retryableCalls(id, chain)).flatMap((item) => retryIdsOf(id, item).map((run) => [run, item])))
     const unknown: UnknownCall[] = []
+    const lostPayments: Hex[] = []
     await mapConcurrent(batch, async ({ run: runId, slot, receiver, hash, delivered, read }) => {
       const details = await read()
       if (!details) return
@@ -44,6 +46,12 @@ export async function recordUnknownCalls(deps: RuntimeDeps, loaded: LoadedVersio
       // A retry’s id follows from its call, so the open item of that call accounts for it.
       const item = retried.get(runId)
       if (item && delivered) await store.closeRetriedItem(item, runId, clock.nowMs())
+      const hasKnownIds = isLostRunOf(deps, loaded, details)
+      const isGuardedByChain = hasKnownIds && isPaidByCopiedIds(catalogue, loaded, { chain, receiver, payload })
+      if (isGuardedByChain) lostPayments.push(runId)
+      // A payment that has reverted is still owed, and nothing else may show that.
+      const isAccountedFor = delivered && (item !== undefined || isGuardedByChain)
+      const unmatchedStatus = isRecalled(timeMs) ? 'recalled' : 'open'
       unknown.push({
         chain,
         runId,
@@ -56,11 +64,22 @@ export async function recordUnknownCalls(deps: RuntimeDeps, loaded: LoadedVersio
         updatedMs: clock.nowMs(),
         matchedBy: item?.run ?? null,
         summary: payload ? describeCall(loaded.bundle.content, catalogue, { receiver, payload }) : `the call of run ${runId}`,
-        status: item && delivered ? 'matched' : isRecalled(timeMs) ? 'recalled' : 'open',
+        hasKnownIds,
+        status: isAccountedFor ? 'matched' : unmatchedStatus,
       })
     })
+    await skipUsedNonces(deps, loaded, lostPayments)
     if (unknown.length > 0) await store.addUnknownCalls(id, unknown, clock.nowMs())
   }
+}
+
+/**
+ * Whether a restore explains a call, and this very bundle has made it. A lost upgrade may have paid the same items under another job or
+ * other ids, and a call long after a restore comes from another copy, which its owner must hear of.
+ */
+function isLostRunOf({ gaps = [] }: RuntimeDeps, loaded: LoadedVersion, call: { timeMs: number; bundle?: Hex | undefined }): boolean {
+  const marginMs = loaded.terms.validityMs + RESTORE_SKEW_MS
+  return call.bundle === loaded.bundle.digest && gaps.some(({ toMs }) => call.timeMs <= toMs + marginMs)
 }
 
 /** Whether members may have signed this call for a run of this database. That run follows it, and opens an item if it cannot be compared. */

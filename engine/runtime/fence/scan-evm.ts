@@ -10,7 +10,7 @@ import { FEED_WRITE_SELECTOR } from '../relayer/movable-feed'
 import { firstBlockSince, listDeliveries } from '../relayer/search-deliveries'
 import type { LoadedVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
-import { readDeliveredCall } from '../runs/results/delivered-call'
+import { readDeliveryCalldata } from '../runs/results/delivered-call'
 import { anchorOf } from '../runs/targets'
 import { guardedWritesOf } from './guarded-calls'
 import { recordUnknownCalls } from './record-calls'
@@ -83,9 +83,10 @@ async function searchBlocks(deps: RuntimeDeps, chain: Chain, cursors: readonly [
     const calls = own.map((event) => ({
       ...event,
       async read() {
-        const [payload, block] = await Promise.all([readDeliveredCall(chain, { ...event, anchor }), chain.block(event.block)])
+        const [call, block] = await Promise.all([readDeliveryCalldata(chain, { ...event, anchor }), chain.block(event.block)])
+        const payload = call?.payload ?? null
         const isFeed = payload && (payload.startsWith(FEED_WRITE_SELECTOR) || decodeGroupWrite(payload))
-        return isFeed ? null : { payload, timeMs: block?.timeMs ?? deps.clock.nowMs() }
+        return isFeed ? null : { payload, bundle: call?.bundle, timeMs: block?.timeMs ?? deps.clock.nowMs() }
       },
     }))
     await recordUnknownCalls(deps, loaded, chain.settings.id, calls)

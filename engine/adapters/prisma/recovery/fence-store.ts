@@ -10,7 +10,12 @@ import { createRunIn } from '../stores/run-store'
 
 const callsSchema = z.array(unknownCallSchema)
 const unrepeatedSchema = z.object({ queuedMs: z.number(), missingMs: z.number(), hasCancelledRun: z.boolean() })
-const summarySchema = z.object({ hasUnknownCalls: z.boolean(), newestOpenMs: z.number().nullable(), hasUnreadable: z.boolean() })
+const summarySchema = z.object({
+  hasUnknownCalls: z.boolean(),
+  newestOpenMs: z.number().nullable(),
+  hasUnreadable: z.boolean(),
+  hasOtherIds: z.boolean(),
+})
 /** Whether a deployment has ever had unknown calls, and what is known of those that hold its calls. */
 export type FenceSummary = z.output<typeof summarySchema>
 
@@ -46,7 +51,8 @@ export function createFenceStore(db: Database): FenceStore {
     async fenceSummary(id) {
       const rows = await db.$queryRaw`select count(*) > 0 as "hasUnknownCalls",
           (max(time_ms) filter (where status = 'open'))::float8 as "newestOpenMs",
-          count(*) filter (where status = 'open' and work is null) > 0 as "hasUnreadable"
+          count(*) filter (where status = 'open' and work is null) > 0 as "hasUnreadable",
+          count(*) filter (where status = 'open' and not has_known_ids) > 0 as "hasOtherIds"
         from unknown_call where deployment_id = ${id}`
       return z.tuple([summarySchema]).parse(rows)[0]
     },

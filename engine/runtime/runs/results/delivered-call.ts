@@ -13,7 +13,8 @@ const SELECTORS = new RegExp(abi.map((item) => toFunctionSelector(item).slice(2)
 const MAX_EMBEDDED_CALLS = 256
 
 type Delivery = Omit<DeliveryEvent, 'delivered'>
-type AnchorCall = Delivery & { payload: Hex; validUntil: bigint }
+/** A redelivery does not name its report’s bundle. */
+type AnchorCall = Delivery & { payload: Hex; validUntil: bigint; bundle?: Hex }
 type LoggedDelivery = Delivery & { anchor: Hex; hash: Hex }
 
 /**

@@ -196,12 +196,7 @@ test.each([['simulated workers', [], 1_000], ...(IS_FULL_RUN ? [['nodes', OPERAT
     const again = await reopen()
     await reconcileCalls(restored)
     await scanCalls(restored)
-    // Nodes account for the calls that they have signed. Otherwise the owner must resume.
-    const fence = (await database.openItems(job.queue.id)).find(({ key }) => key === 'fence')
-    expect(fence !== undefined).toBe(operators.length === 0)
-    expect((await job.reasons()).join()).toContain('0.01 coins to 0x')
-    if (fence)
-      await installation.engine.dismissOpenItems(installation.owner.key, job.queue.id, { runId: fence.run, slot: fence.slot, resume: true })
+    expect((await database.openItems(job.queue.id)).map(({ key }) => key)).not.toContain('fence')
     expect((await again.run(rows)).run).toMatchObject({ status: 'settled', reason: expect.stringContaining('Paid 49 items') })
     await reconcileCalls(restored)
     expect(await balances()).toEqual(ids.map((id) => (id === blocked ? 0n : parseEther('0.01'))))
