@@ -9,6 +9,7 @@ export { loadRunDigest } from './adapters/prisma/queries/observation-digests'
 export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
 export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'
+export { findNewRows, type PayableRow } from './analysis/dry-run/find-new-rows'
 export { zonesIn } from './analysis/dry-run/verify/time-zones'
 export { finalityWarnings } from './analysis/timing/finality-warnings'
 export { assumePace, measurePace } from './analysis/timing/measure-pace'
@@ -92,6 +93,7 @@ export { permitOnly } from './protocol/observe/permit'
 export { withSecrets } from './protocol/observe/secrets'
 export { toStorableJson } from './protocol/observe/storable'
 export { paydayOfItem } from './protocol/paydays/late-run'
+export { transfersOf } from './protocol/payments/transfers'
 export { readBalance, readFeedValue } from './protocol/polkadot/account-state'
 export { isProxyOf, type NeedsReader, readDeliveryFee, readSpendable } from './protocol/polkadot/call-needs'
 export { estimateCosts, type SubstrateCosts } from './protocol/polkadot/costs'
@@ -131,6 +133,7 @@ export { symbolOf } from './protocol/settle/profiles/coin-symbols'
 export type { ChainProfile } from './protocol/settle/profiles/profile'
 export { PROFILES, profileOf } from './protocol/settle/profiles/table'
 export { creationResources } from './protocol/settle/resources'
+export { describeTotal } from './protocol/settle/safe-batch/amounts'
 export { type HashedItem, hashedItemsOf } from './protocol/settle/safe-batch/quote-inputs'
 export { readRowCost, shortfallOfItem, shortfallRemedy, splitShortfall } from './protocol/settle/safe-batch/shortfall'
 export { describeId } from './protocol/settle/safe-grant/describe-id'
@@ -183,6 +186,7 @@ export {
 export { type Delivery, type DeliverySimulation, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
 export { readAssetSymbol, readHolding } from './runtime/runs/safe/read-budgets'
+export { readKeys } from './runtime/runs/safe/read-module'
 export {
   countSafeReads,
   MAX_SAFE_READS,
@@ -190,6 +194,7 @@ export {
   readJobUse,
   readSafeSetup,
   readToken,
+  readTokenSymbol,
   safeForwarderOf,
 } from './runtime/runs/safe/read-safe'
 export { anchorOf, feedKeyOf, type GroupedFeed, groupedFeedsOf, resolveTargets } from './runtime/runs/targets'

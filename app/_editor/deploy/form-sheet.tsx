@@ -10,7 +10,7 @@ import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { bricks } from '@/bricks'
-import { contentOf } from '@/engine/analysis/consequences'
+import { contentOf, listRefilteredLists } from '@/engine/analysis/consequences'
 import { catalogueOf, type Graph, graphSchema, readBundle, usesDemoData } from '@/engine/core'
 import type { ApplySettings } from '../backtest/backtest-sheet'
 import { FrequencySection } from '../frequency/frequency-section'
@@ -32,7 +32,7 @@ import type { GoLive } from './go-live/use-go-live'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
 import { useRehearsal } from './rehearsal/use-rehearsal'
-import { SafeSection } from './safe/lazy'
+import { NewPaymentsSection, SafeSection } from './safe/lazy'
 import { CallsSection } from './sections/calls-section'
 import { ChangeSection } from './sections/change-section'
 import { Costs } from './sections/costs'
@@ -150,6 +150,10 @@ export function FormSheet(props: FormSheetProps) {
   const rehearsal = useRehearsal(upgrade?.id, deploying.rehearsedTerms && { graph, ...deploying.rehearsedTerms })
   const content = useMemo(() => contentOf(graph), [graph])
   const runningContent = useMemo(() => (runningBundle ? readBundle(runningBundle).content : undefined), [runningBundle])
+  const refiltered = useMemo(() => {
+    const versions = runningContent && content && { was: runningContent, now: content }
+    return versions && listRefilteredLists(versions).length > 0 ? versions : undefined
+  }, [runningContent, content])
   const isThrowaway = deploying.account?.source === THROWAWAY
   const found = listConsequences({
     graph,
@@ -238,6 +242,7 @@ export function FormSheet(props: FormSheetProps) {
             isStressing={stress.test?.state === 'running'}
             isRehearsing={upgrade !== undefined && rehearsal.status.state === 'running'}
           />
+          {upgrade && refiltered && <NewPaymentsSection {...refiltered} />}
           {quote?.safeGrants && !isSafeStale && <SafeSection grants={quote.safeGrants} />}
           {!goLive && <PurposeSection purpose={purpose} chains={chains} feeds={quote?.change?.feeds} />}
           {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}

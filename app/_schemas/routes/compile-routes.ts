@@ -9,6 +9,7 @@ import {
   pastRequestSchema,
 } from '../compile'
 import { draftRequestSchema, draftResponseSchema } from '../drafts'
+import { newPaymentsRequestSchema, newPaymentsSchema } from '../new-payments'
 import { outsideBatchSchema } from '../outside'
 import { defineRoute, defineStream } from '../route'
 import { simulationRequestSchema, simulationResponseSchema } from '../simulations'
@@ -45,6 +46,17 @@ export const compileRoutes = {
     body: dryRunRequestSchema,
     reply: dryRunResponseSchema,
     problems: ['dry_runs_busy', 'time_exceeded', 'job_too_large', ...PAST_OCCURRENCE_PROBLEMS],
+    access: allow.builders,
+    audit: null,
+  }),
+  findNewPayments: defineRoute('POST', 'dry-runs/new-payments', {
+    tag: 'Compile',
+    summary: 'Lists the unpaid rows that a changed filter adds to a pay list, with their total.',
+    description:
+      'It makes a dry run of both versions with real requests, and reads the job’s paid ids. A list has `problem` if its rows cannot be found out.',
+    body: newPaymentsRequestSchema,
+    reply: newPaymentsSchema,
+    problems: ['does_not_compile', 'dry_runs_busy', 'time_exceeded', 'job_too_large'],
     access: allow.builders,
     audit: null,
   }),

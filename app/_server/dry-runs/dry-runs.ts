@@ -12,6 +12,13 @@ export async function dryRun({ body }: Call<'dryRun'>, request: Request): Promis
   return runDryRunJob({ name: 'dryRun', body, secrets }, request.signal, timeLimitFor(dryRunDeadlineMs(compiled?.limits.timeMs ?? 0)))
 }
 
+/** Lists the unpaid rows that a changed filter adds to a pay list. @throws {Fault} those of {@link runDryRunJob}. */
+export async function findNewPayments({ body }: Call<'findNewPayments'>, request: Request): Promise<Response> {
+  const names = [body.graph, body.runningGraph].flatMap((graph) => compile(graph, catalogue).compiled?.permissions.secrets ?? [])
+  const secrets = await secretsFor(names.length > 0 ? [...new Set(names)] : undefined, request)
+  return runDryRunJob({ name: 'newPayments', body, secrets }, request.signal)
+}
+
 /** Searches the chain of a graph’s trigger for a past occurrence to use as a dry run’s input. */
 export const findPast = ({ body }: Call<'findPast'>, request: Request): Promise<Response> =>
   runDryRunJob({ name: 'findPast', body }, request.signal)

@@ -4,6 +4,7 @@ import { performSourceTrial } from '../checklist/source-trial-job'
 import { closeDatabase } from '../database'
 import { performDryRun, performFindPast, performMaskReply, performTryBrick } from '../dry-runs/dry-run-jobs'
 import { performHeldCalls } from '../dry-runs/held-calls-job'
+import { performNewPayments } from '../dry-runs/new-payments-job'
 import { performProbeAddress } from '../dry-runs/probe-address-job'
 import { closeInstallation, installation } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
@@ -25,6 +26,9 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
     case 'heldCalls':
       await loadChains()
       return asReply(await performHeldCalls(job, http))
+    case 'newPayments':
+      await loadChains()
+      return asReply(await performNewPayments(job, http))
     case 'findPast':
       return asReply(await performFindPast(job, http))
     case 'probeAddress':

@@ -14,6 +14,7 @@ const RAW_FIELDS: Partial<Record<OperationName, RegExp>> = {
   upgradeDeployment: GRAPH,
   createProposal: GRAPH,
   findPast: GRAPH,
+  findNewPayments: /^(graph|runningGraph)\.(?!name$)/,
   dryRun: /^(graph\.(?!name$)|given\.)/,
   simulate: GRAPH,
   probeAddress: /^settings\./,

@@ -1,5 +1,6 @@
 /** The consequences of a new version. This is an entry point of its own, because it loads every brick. */
 
+export { listRefilteredLists } from './changed-filters'
 export { type Consequence, type ConsequenceText, consequenceKey, isConsequenceCode, splitFirstSentence } from './consequence'
 export { fallGuardsOf } from './fall-guards'
 export { changesWriter, listFeedChanges } from './feed-changes'
@@ -11,6 +12,7 @@ export {
   type ProposedConsequence,
 } from './list-proposed-consequences'
 export { listVersionConsequences } from './list-version-consequences'
+export { newPaymentTexts } from './new-payment-texts'
 export { listOverrulingRanges, loosenRange, type OverrulingRange } from './ranges/overruling-ranges'
 export { floorWarnings } from './ranges/range-warnings'
 export { listRehearsedDifference } from './risky-data'

@@ -72,6 +72,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
                                  Otherwise exit with 3 if the rehearsal fails, has no runs, cannot tell for a run, or has a caveat
   --owner ADDRESS                the owner’s address; a dry run can use it instead of --key-file
   --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, timing, changes, warnings, diagnostics}
+                                 If a pay list’s filter changes, newPayments has the rows that it newly pays
   --set NAME=VALUE               set a parameter of the workflow or of a shipped template; repeatable
                                  Write numbers, booleans, lists and objects as JSON
   --confirmations N              make a chain trigger and Perform once wait for N blocks, from 1 to 1000, instead of finality

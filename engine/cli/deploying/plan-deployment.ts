@@ -21,6 +21,7 @@ import { buildTerms } from './build-terms'
 import { loadCallGas } from './call-gas'
 import { type Deployment, findDeployment, runningVersion } from './find-deployment'
 import { type Change, listChanges } from './list-changes'
+import { findNewPayments, type NewPayments } from './new-payments'
 import type { TermsOverrides } from './options'
 import { type SealRequest, withSeals } from './seal-secrets'
 import { nextAction } from './signed-action'
@@ -52,6 +53,8 @@ export interface Plan {
   terms: DeploymentTerms
   changes: Change[]
   warnings: Warning[]
+  /** The rows that changed filters newly pay. */
+  newPayments?: NewPayments[]
   /** Absent if nothing changes, and on installations before 0.4.0. */
   timing?: ReplyOf<'quote'>['timing']
   /** Advice about terms that cannot be changed later. */
@@ -147,7 +150,8 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     { was, now: { content: bundle.content, terms }, feeds: quote.change?.feeds ?? [] },
     chains,
   )
-  return { ...plan, terms, hints, needsApprovals, warnings, timing: quote.timing, act: act.data }
+  const newPayments = was ? await findNewPayments(client, was.content, bundle.content) : []
+  return { ...plan, terms, hints, needsApprovals, warnings, newPayments, timing: quote.timing, act: act.data }
 }
 
 /** Returns what a quote needs of a dry run, unless it fails or its requests could change a source. The quote’s warning then stands. */

@@ -5,6 +5,7 @@ import { formatDiagnostic } from '../commands/compile'
 import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 import { formatChange, sealSubject } from './list-changes'
+import { formatNewPayments } from './new-payments'
 import type { Plan, Warning } from './plan-deployment'
 import { printRecoverability } from './print-recoverability'
 import type { PlanRehearsal } from './rehearse-plan'
@@ -30,7 +31,7 @@ interface Outcome extends Subject {
 
 /** Prints a plan’s changes, calls and warnings. With `json` it prints only the prominent warnings, which a CI log would otherwise lack. */
 export function printPlan(
-  plan: Pick<Plan, 'deployment' | 'terms' | 'changes' | 'warnings' | 'hints' | 'enclaves' | 'timing'>,
+  plan: Pick<Plan, 'deployment' | 'terms' | 'changes' | 'warnings' | 'hints' | 'enclaves' | 'timing' | 'newPayments'>,
   diagnostics: readonly Diagnostic[],
   { name, owner, url }: Subject,
   json: boolean,
@@ -42,6 +43,7 @@ export function printPlan(
     console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
   if (!json && changes.length > 0 && callLines.length > 0) console.log([...callLines, ''].join('\n'))
   if (!json && plan.timing) console.log([...formatTiming(plan.timing), ''].map(oneLine).join('\n'))
+  for (const list of plan.newPayments ?? []) (json ? console.error : console.log)([...formatNewPayments(list), ''].join('\n'))
   const all = [
     ...(json ? diagnostics.filter(isMisread) : withoutConfirmed(diagnostics, warnings)).map((diagnostic) => ({
       harm: harmOf(diagnostic.code),
@@ -115,7 +117,8 @@ export function printOutcome(outcome: Outcome, json: boolean): void {
         : `Warning: the deployment is paused. Resume it with: phat deployments resume ${deployment.id}`,
     )
   const { terms, changes, warnings, timing = null } = plan
-  const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null, timing }
+  const newPayments = plan.newPayments?.length ? { newPayments: plan.newPayments } : {}
+  const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null, timing, ...newPayments }
   if (proposal) {
     printProposed(proposal, json, { ...result, changes, warnings, diagnostics })
     return
