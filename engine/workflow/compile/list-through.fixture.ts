@@ -11,11 +11,12 @@ export const FILTERED = selectRows('$.rows[?@.status == "due"]', { take: 'all' }
 
 /** A manual workflow that pays a fetched list after these bricks, and sends the payment’s summary. */
 export function listThrough(steps: readonly ListStep[], settings = {}, message = '{{summary}}'): Graph {
-  const outputs = [steps[0]?.[0].startsWith('csv') ? 'fetch.text' : 'fetch.body', ...steps.map((_, at) => `step${at}.value`)]
+  const isText = steps[0]?.[0].startsWith('csv')
+  const outputs = [isText ? 'fetch.text' : 'fetch.body', ...steps.map((_, at) => `step${at}.value`)]
   return graphOf(
     {
       start: ['manual@1'],
-      fetch: ['http-fetch@6', { url: 'https://books.example/list' }],
+      fetch: ['http-fetch@6', { url: 'https://books.example/list', expect: isText ? 'text' : 'json' }],
       ...Object.fromEntries(steps.map(([brick, config], at) => [`step${at}`, [brick, config]])),
       agree: ['identical@1'],
       pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
