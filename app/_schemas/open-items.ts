@@ -35,11 +35,12 @@ const openItemSchema = z.object({
   shortfall: z
     .object({
       amount: z.string().meta({
-        description: 'What is missing, with its unit, such as “0.2 ETH”. Unless `state` is `short`, it is from the last attempt.',
+        description:
+          'What is missing, with its unit, such as “0.2 ETH”. Unless it is exact, it starts with “at least” or “up to”, or is “an unknown amount”.',
       }),
       state: z.enum(['short', 'funded', 'paying']).optional().meta({
         description:
-          '`short` and `funded` compare the Safe’s current balance with all open items. `paying`: a later run’s payment is not final yet. Absent if that is not known.',
+          '`short` and `funded` compare the Safe’s current balance with all that its owner’s deployments still have to pay from it. `paying`: a later run’s payment is not final yet. Absent if that is not known.',
       }),
       balance: z
         .string()

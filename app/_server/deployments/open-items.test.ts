@@ -6,21 +6,28 @@ import { stubDatabase, stubInstallation } from '../testing/stand-ins.fixture'
 import { listOpenItems } from './open-items'
 
 async function itemOf({ key = null, code = null, isShort = false, newest = [] }) {
-  const row = { runId: 'r', slot: 0, key, reason: '', remedy: '', run: {}, chain: 'eip155:1', validUntilMs: 2, observedAtMs: 1 }
-  const call = { ...row, key: 'r/0', bundleText: null, code }
+  const report = { slot: 0, chain: 'eip155:1', validUntilMs: 2 }
+  const place = { deploymentId: 'd', runId: 'r', runNumber: 1, run: { kind: null, version: 1 }, openedMs: 0 }
+  const cause = isShort ? 'safe_short_of_funds' : null
+  const row = { ...report, ...place, kind: 'call', receiver: null, canRetry: false, key, cause, reason: '', remedy: '' }
+  const call = { ...report, key: 'r/0', observedAtMs: 1, bundleText: null, code }
+  async function $queryRaw([sql]) {
+    if (sql.includes('as total')) return [{ total: 1, openedUntilMs: 0 }]
+    if (sql.includes('current_open_item')) return [row]
+    if (sql.includes('o.run_id')) return [call]
+    return sql.includes('b.text') ? newest.map((text) => ({ text })) : []
+  }
   stubDatabase({
     deployment: { count: async () => 1 },
     drawing: { findUnique: async () => null },
-    openItem: { findMany: async () => [row], count: async () => 1, aggregate: async () => ({ _count: 1, _max: {} }) },
-    $queryRaw: async ([sql]) => (sql.includes('o.run_id') ? [call] : sql.includes('b.text') ? newest.map((text) => ({ text })) : []),
+    $queryRaw,
   })
-  stubInstallation({ chains: new Map() })
+  stubInstallation({ chains: new Map(), shortfalls: async () => [{ items: [{ runId: 'r', slot: 0 }] }] })
   vi.spyOn(openItemListSchema, 'parse').mockImplementation((list) => list)
   vi.spyOn(core, 'readBundle').mockImplementation((content) => ({ content }))
   vi.spyOn(server, 'mayRepeatWork').mockImplementation((content) => content === 'repeats')
   vi.spyOn(server, 'isSlotTaken').mockImplementation((failure) => failure.code === 'taken')
-  vi.spyOn(server, 'shortfallOfItem').mockReturnValue(isShort ? {} : undefined)
-  return (await listOpenItems({ params: { id: 'd' }, query: { limit: 5 } })).items[0]
+  return (await listOpenItems({ params: { id: '0x0d' }, query: { limit: 5 } })).items[0]
 }
 
 test.each([

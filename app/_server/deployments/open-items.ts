@@ -129,7 +129,7 @@ export async function listOpenItems({ params: { id }, query }: Call<'listOpenIte
   const { page, cursor } = pageOf(positioned, query.limit, ({ runNumber }) => runNumber)
   const runIds = page.map(({ runId }) => runId)
   const [calls, versions] = await Promise.all([describeCalls(runIds), findSteps(runIds)])
-  const shortfalls = await findShortfalls(page)
+  const shortfalls = await findShortfalls(id, page)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
   const retries = await Promise.all(page.map((item, at) => retryFieldsOf(id, { ...item, remedy: shortfalls[at]?.remedy ?? item.remedy })))

@@ -107,6 +107,7 @@ export const FAULTS: Record<Cause, FaultFacts> = {
       { node: 'limit', name: PRIVATE, value: '70', reference: '100', sinceMs, releaseMs: null, acceptance: {}, isAccepted: false },
     ],
   }),
+  safe_short_of_funds: checked('safe_short_of_funds'),
   open_items: (oldestMs) => ({ openItems: { count: 1, oldestMs }, details: { firstOpenItem: { runNumber: 7, reason: PRIVATE } } }),
   write_late: (dueMs) => ({
     missingWrites: [

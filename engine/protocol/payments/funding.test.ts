@@ -34,6 +34,7 @@ test.each([
   ['one id with two amounts, and funds for the larger', [coins('a', 60), coins('a', 100)], 100, 'funded: 0 ETH'],
   ['an unknown amount beside a known one', [coins('a', 50), debt('b', null)], 20, 'short: at least 30 ETH'],
   ['an unknown amount, and funds for the rest', [coins('a', 50), debt('b', null)], 999, 'holds 999 ETH: an unknown amount'],
+  ['a call that may have been mined', [coins('a', 50), { ...coins('b', 5), mayBePaid: true }], 20, 'short: at least 30 ETH'],
   ['a balance that cannot be read', [coins('a', 50)], undefined, 'holds undefined: up to 50 ETH'],
 ])('%s', (_, debts, balance, expected) => {
   expect(judge(debts, { [zeroAddress]: balance })).toBe(expected)

@@ -4,6 +4,7 @@ import type { Hex } from 'viem'
 import type { SettleAccount } from '../../../bricks/kit'
 import type { PermittedCall } from '../../../bricks/kit/definition/account'
 import { groupBy } from '../agree/group-by'
+import { UNREAD } from './claim-reports'
 import { FIRST_OWN_SLOT, type Payment, type Transfer } from './payment'
 
 /** The cause of a payment that waits for funds. */
@@ -16,6 +17,8 @@ export interface Debt {
   transfers: readonly Transfer[] | null
   /** The job’s settings, if the deployment still has it. */
   account: Pick<SettleAccount, 'calls' | 'allowances'> | undefined
+  /** True if the balance may reflect it already. */
+  mayBePaid?: boolean
 }
 
 /** An amount in base units. `most` is undefined if it has no known limit. */
@@ -25,7 +28,7 @@ export interface Bounds {
 }
 
 /** The causes of a list’s row that say nothing against the row: the Safe was short, the run was full, or the chain was not read. */
-const PAYABLE_ROW_CAUSES = [SHORT_OF_FUNDS, 'too_many_calls', 'unread']
+const PAYABLE_ROW_CAUSES = [SHORT_OF_FUNDS, 'too_many_calls', UNREAD]
 /** The causes of a failed report that another attempt would meet again, whatever the Safe holds. */
 const REFUSED_REPORT_CAUSES = ['safe_over_allowance', 'safe_call_failed', 'safe_items_differ']
 
@@ -45,7 +48,7 @@ function isOtherFunction({ signature, asset }: PermittedCall): boolean {
   return signature !== undefined && !isTokenCall
 }
 
-function boundsOf({ transfers, account }: Debt, asset: Hex): Bounds {
+function boundsOf({ transfers, account, mayBePaid }: Debt, asset: Hex): Bounds {
   if (transfers === null) {
     const maySpendAsset = account?.allowances.some((allowance) => allowance.asset === asset) ?? true
     return { least: 0n, most: maySpendAsset ? undefined : 0n }
@@ -55,7 +58,7 @@ function boundsOf({ transfers, account }: Debt, asset: Hex): Bounds {
   const lastSpending = calls.findLastIndex((call) => call.asset === asset)
   const mayBringFunds = calls.slice(0, Math.max(lastSpending, 0)).some(isOtherFunction)
   const mayUseApproval = calls.some(isOtherFunction) && calls.some((call) => call.asset === asset && call.spender !== undefined)
-  return { least: mayBringFunds ? 0n : sent, most: mayUseApproval ? undefined : sent }
+  return { least: mayBringFunds || mayBePaid ? 0n : sent, most: mayUseApproval ? undefined : sent }
 }
 
 const smaller = (a: bigint, b: bigint): bigint => (a < b ? a : b)

@@ -27,7 +27,7 @@ export const FEED_STATES = {
 type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups' | 'targets' | 'substrateTargets'>
 
 /** The causes of failure that concern only some feeds, which have states of their own, or no feed. */
-const NARROW_CAUSES = ['feeds_failing', 'open_items', 'safe_allowance_differs']
+const NARROW_CAUSES = ['feeds_failing', 'open_items', 'safe_allowance_differs', 'safe_short_of_funds']
 /** These also concern only some feeds, but health reports them in place of `runs_failing`. */
 const BLOCKAGE_CAUSES = ['feed_not_moved', 'group_frozen', 'group_moved']
 const RUN_CAUSES = ['engine_down', 'restore_unconfirmed', 'operators_offline', 'trigger_missing', 'trigger_failing']

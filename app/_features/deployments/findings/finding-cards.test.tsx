@@ -75,7 +75,7 @@ test('an unknown cause shows its remedy and its run', () => {
 test('no folded card has more than 40 words, and no text is lost', () => {
   const text = fc.array(fc.constantFrom('a ', 'end. ', 'b\n', '5\u00a0% '), { maxLength: 60, size: 'max' }).map((words) => words.join(''))
   // The card of open items loads on demand, and has the same frame.
-  const causes = fc.constantFrom(...CAUSE_NAMES.filter((cause) => cause !== 'open_items'))
+  const causes = fc.constantFrom(...CAUSE_NAMES.filter((cause) => cause !== 'open_items' && cause !== 'safe_short_of_funds'))
   const fixes = fc.oneof(
     fc.constant(undefined),
     fc.constantFrom(...Object.values(FIXES)),

@@ -6,13 +6,11 @@ import { TextLink } from '@/app/_ui/controls/text-link'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { Notice, type NoticeProps } from '../notices/notice'
 import { type ActionContext, actionOf } from './actions'
-import { type FindingGroup, groupFindings, groupKeyOf } from './group-findings'
+import { type FindingGroup, groupFindings, groupKeyOf, isOfOpenItems } from './group-findings'
 import { findingTexts as texts } from './texts'
 
 const OpenItemsCard = lazyComponent(async () => (await import('../open-items/open-items-card')).OpenItemsCard, { rare: true })
 const DismissSettings = lazyComponent(async () => (await import('../open-items/dismiss-buttons')).DismissSettingsButton, { rare: true })
-
-const isOpenItems = ({ cause }: Finding) => cause === 'open_items'
 
 /** One card for each cause of a deployment’s findings. */
 export function FindingCards(props: Omit<ActionContext, 'isAdmin'>) {
@@ -36,7 +34,7 @@ function FindingCard({ first, others, symptoms, context }: FindingGroup & { cont
     sinceMs,
   }
   const folded = [
-    detail && !isOpenItems(first) && (
+    detail && !isOfOpenItems(first) && (
       <p key="detail" className="whitespace-pre-line">
         {detail}
       </p>
@@ -63,11 +61,8 @@ function FindingCard({ first, others, symptoms, context }: FindingGroup & { cont
     symptoms.length > 0 && <Related key="symptoms" title={texts.symptoms} findings={symptoms} context={context} />,
   ].filter(Boolean)
   const whole = { ...card, action: button, children: folded.length > 0 && folded }
-  return isOpenItems(first) ? (
-    <OpenItemsCard {...context} card={whole} isExplained={symptoms.some((one) => one.headline === harm)} />
-  ) : (
-    <Notice {...whole} />
-  )
+  const isExplained = first.cause === 'safe_short_of_funds' || symptoms.some((one) => one.headline === harm)
+  return isOfOpenItems(first) ? <OpenItemsCard {...context} card={whole} isExplained={isExplained} /> : <Notice {...whole} />
 }
 
 /** Lists further findings. It leaves out a symptom’s detail, a failed run’s reason and a second top-up, which would repeat the cause. */

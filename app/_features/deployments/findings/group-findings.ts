@@ -7,9 +7,15 @@ export interface FindingGroup {
   symptoms: Finding[]
 }
 
+/** Whether a finding is shown on the card that lists the open items. */
+export const isOfOpenItems = ({ cause }: Finding): boolean => cause === 'open_items' || cause === 'safe_short_of_funds'
+
 /** Two chains, or two keys, are repaired separately, so they do not share a card. Nor do holds that end in different ways. */
-export const groupKeyOf = ({ cause, chain, fix, harm }: Finding): string =>
-  [cause, chain, fix?.kind === 'replace_key' ? fix.secret : fix?.kind, cause === 'value_held' && harm.replace(/\d/g, '')].join()
+export function groupKeyOf(finding: Finding): string {
+  const { cause, chain, fix, harm } = finding
+  if (isOfOpenItems(finding)) return 'open_items'
+  return [cause, chain, fix?.kind === 'replace_key' ? fix.secret : fix?.kind, cause === 'value_held' && harm.replace(/\d/g, '')].join()
+}
 
 /** Groups findings into cards, each at the rank of its most urgent finding. */
 export function groupFindings(findings: readonly Finding[]): FindingGroup[] {

@@ -46,11 +46,11 @@ test('a workflow that an extra run could make pay twice waits for its next run',
   expect(html).not.toContain('Retry')
 })
 
-test('a remedy shows its plain advice, and folds the contract calls', () => {
-  const html = render(<Remedy remedy={`Wait until the allowance refills. ${item.remedy}`} />)
+test.each(['To leave the item out', 'To skip this item'])('a remedy shows its plain advice, and folds the call after “%s”', (words) => {
+  const html = render(<Remedy remedy={`Wait until the allowance refills. ${words}, have the Safe call markDone(0x01, [0x02]).`} />)
   expect(html).toContain('Wait until the allowance refills.')
   expect(html).toContain('<button')
-  expect(html).not.toContain('markDone')
+  expect(html).not.toMatch(new RegExp(`markDone|${words}`))
 })
 
 test.each([{ status: 'closed' }, { wokenBy: 'webhook' }, { scheduledOnly: true }, { form: [] }])(
@@ -70,8 +70,15 @@ test('a Safe that has been funded is not asked for funds again', () => {
   expect(`${funded}${paying}`).not.toMatch(/0\.2 ETH|Copy 0x5a/)
 })
 
-test('a balance that may not be enough is stated beside the stored need', () => {
-  const html = show([{ ...item, shortfall: { ...shortfall, balance: '1 ETH' } }])
-  expect(html).toMatch(/needed 0.2 ETH more at the last attempt.*The Safe now holds 1 ETH.*Copy 0x5a.*Retry/)
+test('a balance that may not be enough is stated beside what may be missing', () => {
+  const html = show([{ ...item, shortfall: { ...shortfall, amount: 'up to 0.2 ETH', balance: '1 ETH' } }])
+  expect(html).toMatch(/may lack up to 0.2 ETH.*The Safe now holds 1 ETH.*Copy 0x5a.*Retry/)
   expect(html).not.toContain('funded')
+})
+
+test('a short Safe leads the card, also if a newer item has another cause or is being paid', () => {
+  const { shortfall: _, ...other } = item
+  const [short, paying] = (['short', 'paying'] as const).map((state) => ({ ...item, shortfall: { ...shortfall, state } }))
+  expect(show([other, paying, short])).toMatch(/The Safe needs 0.2 ETH more.*other causes/)
+  expect(cardOf([paying], { findings: [{ cause: 'safe_short_of_funds' }] })).toBeUndefined()
 })

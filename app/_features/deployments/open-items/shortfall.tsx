@@ -19,13 +19,13 @@ import { openItemTexts } from './texts'
 
 const texts = openItemTexts.shortfall
 
-/** Returns the top of the open items’ card if the newest item waits for a Safe’s funds: the amount, the Safe’s address and a retry. */
+/** Returns the top of the open items’ card if a Safe is short, or the newest item has waited for one: the amount, the Safe’s address and a retry. */
 export function shortfallCardOf(
   items: readonly OpenItem[],
   deployment: Deployment,
   chains: NamedChains,
 ): Pick<NoticeProps, 'headline' | 'text' | 'action'> | undefined {
-  const [item] = items
+  const item = items.find(({ shortfall }) => shortfall?.state === 'short') ?? items[0]
   // Calls on hold are the more urgent cause, and would hold the retry too.
   if (!item?.shortfall || items.some(({ holdsCalls }) => holdsCalls)) return undefined
   const { amount, safe, chain, isPolled, mayRepeatWork, state, balance } = item.shortfall
@@ -38,6 +38,9 @@ export function shortfallCardOf(
   )
   const hasOthers = items.some(({ shortfall }) => shortfall?.safe !== safe || shortfall.amount !== amount)
   const others = hasOthers ? ` ${texts.others}` : ''
+  // An item on another page may still lack funds, and the finding then says how much.
+  const isShortElsewhere = state !== 'short' && deployment.findings?.some(({ cause }) => cause === 'safe_short_of_funds')
+  if (isShortElsewhere) return undefined
   if (state === 'paying') return { headline: texts.paying.headline, text: texts.paying.text + others }
   if (state === 'funded') {
     const step = texts.funded[mayAct && retry ? 'retry' : isPolled ? 'wait' : 'details']
@@ -46,7 +49,7 @@ export function shortfallCardOf(
   const send = state === 'short' ? texts.send : balance ? texts.sendRest(balance) : texts.sendOnce
   const next = mayAct && retry ? texts.thenRetry : isPolled ? texts.thenWait : texts.thenDetails
   return {
-    headline: balance ? texts.lastNeed(amount) : texts.headline(amount),
+    headline: balance ? texts.mayLack(amount) : texts.headline(amount),
     text: `${send(withChainNames(chain, chains))} ${next}${others}`,
     action: (
       <>
@@ -104,13 +107,16 @@ export function OtherOptions({ remedy }: { remedy: string }) {
   )
 }
 
-/** An item’s remedy. The contract calls that leave a payment out are folded. */
+/** Matches the call of the module’s `markDone`, together with the words of its sentence that precede it. */
+const MARK_DONE_SENTENCE = /(?<=^|\. )[^.]*markDone\(0x/
+
+/** An item’s remedy. It is folded from the sentence on that has a contract call, which few owners need. */
 export function Remedy({ remedy }: { remedy: string }) {
-  const at = remedy.indexOf(' To leave the item out, ')
+  const at = remedy.search(MARK_DONE_SENTENCE)
   return (
     <>
-      <p className="wrap-anywhere text-ink-2">{at < 0 ? remedy : remedy.slice(0, at)}</p>
-      {at >= 0 && <OtherOptions remedy={remedy.slice(at + 1)} />}
+      {at !== 0 && <p className="wrap-anywhere text-ink-2">{at < 0 ? remedy : remedy.slice(0, at)}</p>}
+      {at >= 0 && <OtherOptions remedy={remedy.slice(at)} />}
     </>
   )
 }

@@ -62,7 +62,7 @@ export const openItemTexts = {
     headline: (amount: string) => `The Safe needs ${amount} more`,
     send: (chain: string) => `Send it to this address on ${chain}.`,
     sendOnce: (chain: string) => `Send it to this address on ${chain}, unless you already have.`,
-    lastNeed: (amount: string) => `The Safe needed ${amount} more at the last attempt`,
+    mayLack: (amount: string) => `The Safe may lack ${amount}`,
     sendRest: (balance: string) => (chain: string) =>
       `The Safe now holds ${balance}. Send anything that is still missing to this address on ${chain}.`,
     funded: {

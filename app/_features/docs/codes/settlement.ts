@@ -51,7 +51,7 @@ export const settlementCodes: CodeGroup = {
     },
     safe_short_of_funds: {
       title: 'The Safe cannot cover a payment',
-      cause: 'The run’s payments add up to more than the Safe holds, so none of them was made.',
+      cause: 'The Safe holds less than its unpaid payments add up to. The deployment’s page shows what is missing.',
       remedy: 'Send the missing amount to the Safe. Then choose Retry on the deployment’s page, or Send again on the run’s.',
     },
     safe_call_failed: {

@@ -66,6 +66,7 @@ export const CAUSES = {
     'It is held, so consumers read the old value.',
     'Check the source. If it is right, release the value.',
   ),
+  safe_short_of_funds: failing(atOnce('No payment waits for funds any more.', 'open_items'), 'Payments wait for it.', 'Fund the Safe.'),
   // Open items come last, because they can stay for days.
   open_items: failing(atOnce('No item is open any more.'), 'This work waits for you.', 'Fix the cause, then retry or dismiss.'),
 

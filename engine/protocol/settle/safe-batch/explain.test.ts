@@ -71,11 +71,3 @@ test.each([
   const revert = revertOf('ShortOfFunds', item, 0n, zeroAddress, 5n, 2n)
   expect(explainBatchRevert(revert, { ...batch, items: sending(5n, 5n) }, known, 'Ethereum').remedy).toContain(remedy)
 })
-
-test('only a report of one call names the balance that is enough', () => {
-  const known = { ...names, account: { ...account, chain: 'eip155:1', allowances: [{ asset: zeroAddress, decimals: 0 }] } }
-  const revert = revertOf('ShortOfFunds', 0n, 0n, zeroAddress, 100n, 0n)
-  const remedyOf = (...values: bigint[]) => explainBatchRevert(revert, { ...batch, items: sending(...values) }, known, 'Ethereum').remedy
-  expect(remedyOf(100n)).toContain('It must hold 100 of')
-  expect(remedyOf(100n, 200n, 300n)).not.toContain('must hold')
-})

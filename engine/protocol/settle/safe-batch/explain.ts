@@ -5,11 +5,12 @@ import { lowerHex, type SafePayload } from '../../../../bricks/kit/safe/payload'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { isTestSafe } from '../../../contracts/sample-addresses'
+import { SHORT_OF_FUNDS } from '../../payments/funding'
+import { describeShortfall } from '../../payments/shortfall'
 import { symbolOf } from '../profiles/coin-symbols'
 import { decodeRevert, type Revert } from '../revert'
 import type { BatchNames } from './batch'
 import { costOf } from './fit-rows'
-import { shortfallRemedy } from './shortfall'
 
 interface Explanation {
   code: string
@@ -130,8 +131,8 @@ function causeOfCall(error: CallError, batch: Pick<SafePayload, 'safe' | 'items'
     case 'ShortOfFunds': {
       const [amount, balance] = formatAmounts(names, error.args)
       const cause = `it needs ${amount}, and the Safe has ${balance} left after the calls before it`
-      const remedy = shortfallRemedy(formatMissing(names, batch, error.args), batch.safe, neededBalanceOf(names, batch, error.args))
-      return { code: 'safe_short_of_funds', cause, remedy }
+      const remedy = describeShortfall({ state: 'short', amount: formatMissing(names, batch, error.args) }, batch.safe)
+      return { code: SHORT_OF_FUNDS, cause, remedy }
     }
     case 'CallFailed':
       return error.args[2] === '0x'
@@ -210,15 +211,4 @@ export function explainMismatch(
   ].flatMap((part) => part || [])
   const join = (field: 'message' | 'remedy') => parts.map((part) => part[field]).join(' ')
   return { code: 'safe_items_differ', message: join('message'), remedy: join('remedy') }
-}
-
-/** Only a single call shows the balance that is enough: other calls may spend more, bring in funds, or be skipped as paid. */
-function neededBalanceOf(
-  { account }: BatchNames,
-  { items }: Pick<SafePayload, 'items'>,
-  [, , token, needed]: readonly [bigint, bigint, Hex, bigint, bigint],
-) {
-  const allowance = account?.allowances.find(({ asset }) => asset === lowerHex(token))
-  const isSingle = items.flatMap(({ calls }) => calls).length === 1
-  return allowance && isSingle ? { asset: allowance.asset, amount: formatUnits(needed, allowance.decimals) } : undefined
 }

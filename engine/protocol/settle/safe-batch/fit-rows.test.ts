@@ -25,7 +25,6 @@ test('the due rows are those that paying one by one would pay, and every other r
           left,
           asset: zeroAddress,
           decimals: 0,
-          readUnit: async () => 'ETH',
         }))
         const simulate = async (batch) => {
           const at = batch.findIndex(({ index }) => listed[index][1])
@@ -55,15 +54,15 @@ test('a proposal cannot add, repeat or reorder rows, or have a refused one paid'
   expect(splitList({ rows, rowsPerReport: 9, encode: positionsOf }, [3, 1, 0, 3, 7]).parts).toEqual([[0, 3]])
 })
 
-test('each row that lacks funds names what all of them lack, after smaller rows are paid', async () => {
-  const budgets = [{ kind: 'balance', asset: zeroAddress, decimals: 1, left: 7n, readUnit: async () => 'ETH', safe: zeroAddress }]
+test('each row that lacks funds is held for that, and smaller rows after it are paid', async () => {
+  const budgets = [{ kind: 'balance', asset: zeroAddress, decimals: 1, left: 7n }]
   const { held } = await fitRows([5n, 3n, 1n, 4n].map(rowOf), {
     rowsPerReport: 2,
     budgets,
     simulate: async () => undefined,
     free: new Set(),
   })
-  expect(held.map(({ refusal }) => refusal.remedy)).toEqual(Array(2).fill(expect.stringMatching(/^The Safe needs 0.6 ETH more/)))
+  expect(held.map(({ index, refusal }) => `${index} ${refusal.code}`)).toEqual(['1 safe_short_of_funds', '3 safe_short_of_funds'])
 })
 
 const fitInto = (rows, budget, free = []) =>

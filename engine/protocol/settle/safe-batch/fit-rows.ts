@@ -2,8 +2,8 @@ import { formatUnits, type Hex, hexToBigInt, slice, zeroAddress } from 'viem'
 import { truncate } from '../../../../bricks/kit'
 import type { AccountRow, RowRefusal, SafeCall } from '../../../../bricks/kit/definition/account'
 import { MAX_LIST_REPORTS } from '../../agree/due-rows'
+import { SHORT_OF_FUNDS } from '../../payments/funding'
 import { formatPeriod } from '../safe-grant/facts'
-import { shortfallRemedy } from './shortfall'
 
 const TRANSFER = '0xa9059cbb'
 const APPROVE = '0x095ea7b3'
@@ -15,8 +15,7 @@ export type Budget = {
   left: bigint
 } /** `refill` has the amount for a whole period, and is absent if the allowance never refills. */ & (
   | { kind: 'allowance'; refill?: { to: bigint; periodS: number } }
-  /** The unit follows an amount in a sentence, as “ETH” does. It is read only if a row lacks funds. */
-  | { kind: 'balance'; readUnit: () => Promise<string>; safe: Hex }
+  | { kind: 'balance' }
 )
 
 /** A row that is not paid, and why. `isUnread` means that the chain could not be read, so nothing new is known of the row. */
@@ -68,7 +67,6 @@ interface Limits {
 export async function fitRows(rows: readonly AccountRow[], limits: Limits): Promise<{ due: AccountRow[]; held: HeldRow[] }> {
   const due: AccountRow[] = []
   const held: HeldRow[] = []
-  const unfunded: ShortRow[] = []
   let { budgets } = limits
   let waiting = rows
   while (waiting.length > 0 && due.length < MAX_LIST_REPORTS * limits.rowsPerReport) {
@@ -81,22 +79,22 @@ export async function fitRows(rows: readonly AccountRow[], limits: Limits): Prom
       continue
     }
     due.push(...batch)
-    unfunded.push(...short)
+    held.push(...short)
     budgets = after
     waiting = waiting.slice(batch.length + short.length)
   }
-  return { due, held: [...held, ...(await holdShortRows(unfunded, budgets)), ...waiting.map((row) => holdRow(row, RUN_IS_FULL))] }
+  return { due, held: [...held, ...waiting.map((row) => holdRow(row, RUN_IS_FULL))] }
 }
 
 function fillReport(rows: readonly AccountRow[], { rowsPerReport, budgets, free }: Limits) {
   const batch: AccountRow[] = []
-  const short: ShortRow[] = []
+  const short: HeldRow[] = []
   let after = budgets
   for (const row of rows) {
     if (batch.length === rowsPerReport) break
     const calls = free.has(row.key) ? [] : row.calls
     const exceeded = after.find((budget) => costOf(budget, calls) > budget.left)
-    if (exceeded) short.push({ row, exceeded })
+    if (exceeded) short.push(holdRow(row, explainExcess(exceeded, costOf(exceeded, calls))))
     else {
       batch.push(row)
       after = spend(after, calls)
@@ -105,38 +103,11 @@ function fillReport(rows: readonly AccountRow[], { rowsPerReport, budgets, free 
   return { batch, short, after }
 }
 
-/** A row that does not fit, and the budget as it was at that row. */
-interface ShortRow {
-  row: AccountRow
-  exceeded: Budget
-}
-
-/** Each row that lacks funds names what all of them lack together, after the due rows are paid. */
-async function holdShortRows(rows: readonly ShortRow[], budgets: readonly Budget[]): Promise<HeldRow[]> {
-  const needed = new Map<Hex, bigint>()
-  const units = new Map<Hex, string>()
-  for (const { row, exceeded } of rows) {
-    if (exceeded.kind !== 'balance') continue
-    needed.set(exceeded.asset, (needed.get(exceeded.asset) ?? 0n) + costOf(exceeded, row.calls))
-    if (!units.has(exceeded.asset)) units.set(exceeded.asset, await exceeded.readUnit())
-  }
-  return rows.map(({ row, exceeded }) => {
-    const { asset } = exceeded
-    const total = needed.get(asset) ?? 0n
-    const missing = total - (budgets.find((budget) => budget.kind === 'balance' && budget.asset === asset)?.left ?? 0n)
-    return holdRow(row, explainShortfall(exceeded, costOf(exceeded, row.calls), { total, missing }, units.get(asset)))
-  })
-}
-
-function explainShortfall(budget: Budget, cost: bigint, { total, missing }: { total: bigint; missing: bigint }, unit = ''): RowRefusal {
-  const { kind, asset, decimals, left } = budget
+/** Explains a row that exceeds a budget. What the Safe lacks for all such rows is computed from the record of payments. */
+function explainExcess(budget: Budget, cost: bigint): RowRefusal {
+  const { kind, decimals, left } = budget
   const message = `It needs ${formatUnits(cost, decimals)}, and the ${kind === 'balance' ? 'Safe' : kind} has ${formatUnits(left, decimals)} left.`
-  if (kind === 'balance')
-    return {
-      code: 'safe_short_of_funds',
-      message,
-      remedy: shortfallRemedy(`${formatUnits(missing, decimals)} ${unit}`, budget.safe, { asset, amount: formatUnits(total, decimals) }),
-    }
+  if (kind === 'balance') return { code: SHORT_OF_FUNDS, message, remedy: 'Fund the Safe.' }
   const { refill } = budget
   const first =
     refill && cost <= refill.to

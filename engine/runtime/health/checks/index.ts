@@ -9,6 +9,7 @@ import { fundsCheck } from './funds'
 import { lostSettingsCheck } from './lost-settings'
 import { misreadValuesCheck } from './misread-values'
 import { reachCheck } from './reach'
+import { safeFundsCheck } from './safe-funds'
 import { safeExcessCheck, safeGrantsCheck } from './safes'
 import { skippedEventsCheck } from './skipped-events'
 import { sourcesCheck } from './sources'
@@ -24,6 +25,7 @@ export const PAGE_CHECKS: readonly Check[] = [
   groupsCheck,
   writersCheck,
   safeGrantsCheck,
+  safeFundsCheck,
   lostSettingsCheck,
   misreadValuesCheck,
 ]

@@ -6,7 +6,7 @@ import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { readReleasedShortfall } from '../../../protocol/payments/released-shortfall'
 import { transfersOf } from '../../../protocol/payments/transfers'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
-import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { jobKeyOf, repeatedKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../../deps'
 import { isPrepared, loadRun, loadVersion } from '../load'
 import { outcomeOf } from '../outcome'
@@ -61,7 +61,7 @@ export async function loadDebts(deps: Deps, deployment: Hex, at: SafeRef): Promi
 }
 
 /** A call that the workflow makes again while it is due is one debt, however many runs have tried it. */
-const isRepeatedCall = (at: SafeRef, { job, itemKey }: Row): boolean => itemKey === `${jobKeyOf({ ...at, job })}/repeated`
+const isRepeatedCall = (at: SafeRef, { job, itemKey }: Row): boolean => itemKey === repeatedKeyOf(jobKeyOf({ ...at, job }))
 const repeatedIdOf = ({ deployment, job }: Pick<Row, 'deployment' | 'job'>): string => `${deployment}/${job}`
 
 function idOfRow(at: SafeRef, row: Row): string {
@@ -104,13 +104,16 @@ async function loadCallsWithoutIds(
     const account = accounts.find((one) => one.job === job)
     const repeatsItem = rows.some((row) => row.deployment === deployment && row.job === job && isRepeatedCall(at, row))
     const ownBlock = settlement?.delivered ? (settlement.blockNumber ?? undefined) : undefined
+    const isPaying = !failure && state !== 'expired'
     return [
       {
         id: repeatsItem ? repeatedIdOf({ deployment, job }) : `${run}/${report.slot}`,
         deployment,
         account,
         transfers: items.flatMap(({ calls }) => transfersOf(calls, account?.allowances ?? [])),
-        isPaying: !failure && state !== 'expired',
+        isPaying,
+        // The module keeps no record of such a call, and its transaction is mined before the engine learns of that.
+        mayBePaid: isPaying && ownBlock === undefined,
         // A report that somebody else has delivered has no block here.
         deliveredIn: ownBlock ?? (state === 'delivered' ? 0n : undefined),
       },

@@ -4,7 +4,6 @@ import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { fitRows } from '../../../protocol/settle/safe-batch/fit-rows'
-import { readRowCost } from '../../../protocol/settle/safe-batch/shortfall'
 import * as jobs from '../../../protocol/settle/safe-grant/jobs'
 import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { accountOf } from '../../../workflow/compile/accounts'
@@ -23,7 +22,7 @@ const rowOf = (amount: bigint, index: number) => ({
   calls: [{ to: token, value: 0n, data: transfer(amount) }],
 })
 
-test('a token’s symbol is read only if a row is short, and a failure to read it holds no other row', async () => {
+test('a row that exceeds the Safe’s tokens holds no other row, and choosing them reads no symbol', async () => {
   const account = accountOf(
     bundleOf(payListGraph('https://example.com', payListSettings({ safe, token }), 2)).content,
     catalogueOf(bricks),
@@ -45,10 +44,7 @@ test('a token’s symbol is read only if a row is short, and a failure to read i
     fitRows(amounts.map(rowOf), { rowsPerReport: 5, budgets, simulate: async () => undefined, free: new Set() })
   expect([(await choose([5n])).due.length, symbolReads]).toEqual([1, 0])
   const { due, held } = await choose([5n, 1n, 1n])
-  expect([due.length, held.length, symbolReads]).toEqual([1, 2, 1])
-  expect(held[0].refusal.remedy).toContain(`of the token ${token} more`)
-  expect(readRowCost(held[0].refusal.message)).toBe('0.000001')
-  expect(held[0].refusal.remedy).toContain(`It must hold 0.000002 of the token ${token}.`)
+  expect([due.length, held.map(({ refusal }) => refusal.code), symbolReads]).toEqual([1, Array(2).fill('safe_short_of_funds'), 0])
 })
 
 test.each([

@@ -4,7 +4,6 @@ import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import type { BlockRef, Chain } from '../../../interfaces'
 import type { AllowanceLeft } from '../../../protocol/record/batch-review'
-import { symbolOf } from '../../../protocol/settle/profiles/coin-symbols'
 import type { Budget } from '../../../protocol/settle/safe-batch/fit-rows'
 import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { readGrant } from './read-module'
@@ -76,13 +75,7 @@ export async function readAllowancesLeft(
 
 async function readBalance(chain: Chain, { safe }: SettleAccount, { asset, decimals }: AccountAllowance, at: BlockRef): Promise<Budget[]> {
   const left = await readHolding(chain, safe, asset, at)
-  const readUnit = async () => (asset === zeroAddress ? symbolOf(chain.settings.id, chain.settings.local) : readTokenUnit(chain, asset))
-  return left === undefined ? [] : [{ kind: 'balance', asset, decimals, safe, left, readUnit }]
-}
-
-/** The symbol only words a message, so a failure to read it must not hold the rows that can be paid. */
-async function readTokenUnit(chain: Chain, token: Hex): Promise<string> {
-  return (await readTokenSymbol(chain, token).catch(ignoreFault)) ?? `of the token ${token}`
+  return left === undefined ? [] : [{ kind: 'balance', asset, decimals, left }]
 }
 
 /**

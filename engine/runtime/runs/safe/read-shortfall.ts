@@ -4,8 +4,10 @@ import { nameUnit } from '../../../../bricks/kit/safe/unit'
 import type { BlockRef, Chain } from '../../../interfaces'
 import { groupBy } from '../../../protocol/agree/group-by'
 import { missingOf } from '../../../protocol/payments/funding'
+import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { type Shortfall, shortfallOf } from '../../../protocol/payments/shortfall'
 import { symbolOf } from '../../../protocol/settle/profiles/coin-symbols'
+import { leaveOutAdvice } from '../../../protocol/settle/safe-batch/explain'
 import type { RuntimeDeps } from '../../deps'
 import { loadDebts, type SafeRef, type TrackedDebt } from './load-debts'
 import { readAssetSymbol, readHolding } from './read-budgets'
@@ -19,8 +21,14 @@ type Assets = ReadonlyMap<Hex, number | undefined>
 export interface SafeShortfall extends Shortfall, SafeRef {
   /** False if the chain gave no current balances. */
   isRead: boolean
-  /** `isPaying` means that a later run is making the item’s payments, or has made them in a block that is not final. */
-  items: { runId: Hex; slot: number; isPolled: boolean; isPaying: boolean }[]
+  items: WaitingItem[]
+}
+
+type WaitingItem = NonNullable<TrackedDebt['item']> & {
+  /** Whether a later run is making the item’s payments, or has made them in a block that is not final. */
+  isPaying: boolean
+  /** For the report of one payment with an id: how to leave it out. A row stores that advice itself. */
+  leaveOut?: string
 }
 
 /** Returns the shortfall of each Safe in which a deployment’s open items wait for funds. */
@@ -59,11 +67,14 @@ function assetsOf(debts: readonly TrackedDebt[]): Assets {
   return new Map([...assets].sort(([a], [b]) => a.localeCompare(b)))
 }
 
-function itemsOf(debts: readonly TrackedDebt[], payingIds: ReadonlySet<string>): SafeShortfall['items'] {
-  const waiting = debts.flatMap(({ id, item }) => (item ? { ...item, isPaying: payingIds.has(id) } : []))
-  return [...groupBy(waiting, ({ runId, slot }) => `${runId}/${slot}`).values()].flatMap((payments) => {
-    const [first] = payments
-    return first ? { ...first, isPaying: payments.every(({ isPaying }) => isPaying) } : []
+function itemsOf(debts: readonly TrackedDebt[], payingIds: ReadonlySet<string>): WaitingItem[] {
+  const byItem = groupBy(debts, ({ item }) => `${item?.runId}/${item?.slot}`)
+  return [...byItem.values()].flatMap((payments) => {
+    const { item, recordedAs } = payments[0] ?? {}
+    if (!item) return []
+    const isSingleReport = item.slot < FIRST_OWN_SLOT && payments.length === 1
+    const leaveOut = isSingleReport && recordedAs && leaveOutAdvice(recordedAs, recordedAs.key)
+    return { ...item, isPaying: payments.every(({ id }) => payingIds.has(id)), ...(leaveOut && { leaveOut }) }
   })
 }
 

@@ -3,7 +3,6 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { startLoopback } from '../../../adapters/http/loopback.fixture'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
-import { shortfallOfItem } from '../../../protocol/settle/safe-batch/shortfall'
 import { mayRepeatWork } from '../../../workflow/compile/payment-id'
 import { graphOf } from '../../../workflow/compile/safe-calls.fixture'
 import { CHAIN } from '../../coordinator/queue.fixture'
@@ -13,6 +12,7 @@ import { bundleOf } from '../../testing/installation.fixture'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { openPayments } from './payments.fixture'
+import { readShortfalls } from './read-shortfall'
 
 let messages: string[] = []
 const receiver = await startLoopback(async (request, response) => {
@@ -58,10 +58,10 @@ test.each([
   await job.run(amounts)
   expect(messages).toEqual([expect.stringMatching(/Item “1”: It needs 0.3.* Item “2”: .* The Safe needs 0.4 ETH more/)])
   expect([run.status, await failedChecks(run.id)]).toEqual(['skipped', []])
-  const [item] = await payments.query('select key, chain, remedy from open_item where run_id = $1', [run.id])
-  expect(shortfallOfItem(item, run.kind)).toEqual({ amount: '0.4 ETH', safe: job.account.safe, chain: CHAIN, isPolled: true })
+  const items = [{ isPolled: true }, { isPolled: true }]
+  expect(await readShortfalls(deps, job.queue.id)).toMatchObject([{ amount: '0.4 ETH', safe: job.account.safe, chain: CHAIN, items }])
 
-  const askingForFunds = async () => (await job.openItems()).filter(({ remedy }) => remedy.startsWith('The Safe needs')).length
+  const askingForFunds = async () => (await readShortfalls(deps, job.queue.id)).flatMap((safe) => safe.items).length
   await job.run({})
   expect([(await job.openItems()).length, await askingForFunds()]).toEqual([2, 0])
   await job.run(amounts)

@@ -7,10 +7,11 @@ import { listIds } from '../../../../bricks/kit/safe/summary'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import type { WriteResult } from '../../../protocol/attest/write-result'
 import { isHeldRowUnreported, isUnreported, withReport } from '../../../protocol/payments/claim-reports'
+import { SHORT_OF_FUNDS } from '../../../protocol/payments/funding'
 import { isDone, type Payment } from '../../../protocol/payments/payment'
+import { describeShortfall } from '../../../protocol/payments/shortfall'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf, repeatedKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { readShortfall } from '../../../protocol/settle/safe-batch/shortfall'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { outcomeOf } from '../outcome'
@@ -18,6 +19,7 @@ import { failureOf, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
 import { isPolledBy, paymentJobOf } from './list-job'
 import { readItems } from './read-module'
+import { readShortfall } from './read-shortfall'
 
 /** These limits keep a summary within a chat message. */
 const MAX_REASONS = 3
@@ -74,18 +76,25 @@ export async function withUnpaid(
     result.outputs?.[port] ?? (rows.length > 0 ? 'The list needs your attention.' : []),
     ...problems.slice(0, MAX_REASONS).map(({ reason }) => reason),
     more > 0 ? `The deployment’s page has ${more} more open ${more === 1 ? 'item' : 'items'}.` : [],
-    ...new Set(problems.flatMap(({ remedy }) => readShortfall(remedy)?.sentence ?? [])),
+    problems.some(({ cause }) => cause === SHORT_OF_FUNDS) ? await describeMissingFunds(deps, loaded, node) : [],
   ]
   return { ...result, outputs: { ...result.outputs, [port]: sentences.flat().join(' ') } }
+}
+
+/** Says what a step’s Safe lacks for all its unpaid payments. */
+async function describeMissingFunds(deps: RuntimeDeps, { run, bundle }: PreparedRun, node: string): Promise<string[]> {
+  const account = bundle.content.settlements.find((point) => point.node === node)?.account
+  if (!account) return []
+  const { chain, safe } = account
+  return [describeShortfall(await readShortfall(deps, run.deploymentId, { chain, safe }), safe)]
 }
 
 async function describeFailure(deps: RuntimeDeps, loaded: PreparedRun, { slot, result }: DecidedSlot) {
   const { report, review } = slot
   const batch = batchOf(report)
   if (!batch || result.kind === 'delivered' || (result.kind === 'nothing_due' && !review?.mismatch)) return []
-  const remedy = failureOf(slot)?.remedy ?? ''
   const reason = result.kind === 'nothing_due' ? result.reason : await describeUnpaid(deps, loaded, slot, batch, result.reason)
-  return (await claimFailure(deps, loaded, slot, batch)) ? [{ reason, remedy }] : []
+  return (await claimFailure(deps, loaded, slot, batch)) ? [{ reason, cause: failureOf(slot)?.code }] : []
 }
 
 async function describeUnpaid(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult, batch: SafePayload, reason: string) {
