@@ -6,6 +6,13 @@ export { joinDigest } from './adapters/nodes/invitation'
 export { feedStreaksSchema } from './adapters/prisma/column-schemas'
 export { openSharedPool, type Pool } from './adapters/prisma/pool'
 export { loadRunDigest } from './adapters/prisma/queries/observation-digests'
+export {
+  loadCoverage,
+  loadStatementRows,
+  loadStatementTotals,
+  type StatementPosition,
+  type StatementRow,
+} from './adapters/prisma/queries/payment-statement'
 export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
 export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'

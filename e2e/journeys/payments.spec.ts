@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { createPublicClient, erc20Abi, http } from 'viem'
 import { TEST_TOKEN } from '../../engine/contracts/sample-addresses'
@@ -64,6 +65,25 @@ test('a list is paid on the local chain in at most 15 actions from an empty canv
   await expect(page.getByRole('list', { name: 'Safe permissions' }).getByText('Granted', { exact: true })).toBeVisible()
   await expect(page.getByText(/^Paid 195.5 TEST to 2 addresses · Did not pay 1 item/).first()).toBeVisible()
   await expect(page.getByText(/^Allowance (left: 204.5 of|refilled to) 400 TEST$/)).toBeVisible()
+
+  await page.getByRole('tab', { name: 'Payments' }).click()
+  const payments = page.getByRole('table', { name: 'Payments' })
+  await expect(page.getByRole('region', { name: 'Total paid' })).toContainText(/^Total paid195.5 TEST2 paid, 1 unpaid/)
+  await expect(payments.getByRole('row', { name: /inv-8/ })).toContainText(/75.5 TESTPaid0x/)
+  await expect(payments.getByRole('row', { name: /inv-9/ })).toContainText(/Not paid.*confirmed in USD/)
+  expect(await findSeriousViolations(page)).toEqual([])
+  await page.getByRole('radio', { name: 'Paid', exact: true }).click()
+  await expect(payments.getByRole('row', { name: /inv-/ })).toHaveCount(2)
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Download CSV' }).click()])
+  const [, ...lines] = readFileSync(await download.path(), 'utf8')
+    .trimEnd()
+    .split('\r\n')
+  expect(lines.map((line) => line.split(',').slice(1, 7))).toEqual([
+    ['inv-7', '', ada, 'TEST', '120', 'Paid'],
+    ['inv-8', '', bob, 'TEST', '75.5', 'Paid'],
+  ])
+
+  await page.getByRole('tab', { name: 'Runs' }).click()
   await page.getByRole('row').filter({ hasText: 'Paid 195.5 TEST' }).getByRole('link').click()
   await expect(page.getByRole('row', { name: /^inv-8/ })).toContainText(/75.5 TESTPaid$/)
   await expect(page.getByRole('row', { name: /^inv-9/ })).toContainText('Not paid')

@@ -26,7 +26,10 @@ export const deploymentTexts = {
     chainTrigger: { event: 'on an event', state: 'on a threshold crossing', block: 'on a new block', request: 'on a request' },
   },
   version: (n: number) => `version ${n}`,
-  tabs: { label: 'Deployment', names: { runs: 'Runs', sources: 'Sources', integration: 'Integration', settings: 'Settings' } },
+  tabs: {
+    label: 'Deployment',
+    names: { runs: 'Runs', payments: 'Payments', sources: 'Sources', integration: 'Integration', settings: 'Settings' },
+  },
   notices: {
     ahead: (edited: number, deployed: number | null) =>
       deployed === null

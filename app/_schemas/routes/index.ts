@@ -13,6 +13,7 @@ import { nodeRoutes } from './node-routes'
 import { noticeRoutes } from './notice-routes'
 import { openItemRoutes } from './open-item-routes'
 import { operatorRoutes } from './operator-routes'
+import { paymentRoutes, paymentStreams } from './payment-routes'
 import { placeRoutes } from './place-routes'
 import { proposalRoutes } from './proposal-routes'
 import { publishingRoutes } from './publishing-routes'
@@ -37,6 +38,7 @@ export const routes = {
   ...releaseRoutes,
   ...proposalRoutes,
   ...openItemRoutes,
+  ...paymentRoutes,
   ...checklistRoutes,
   ...rehearsalRoutes,
   ...runRoutes,
@@ -61,7 +63,7 @@ export const routes = {
 } as const
 
 /** The operations that respond with a stream or a file. */
-export const streams = { ...compileStreams, ...runStreams, ...workerFaultStreams, ...statusStreams } as const
+export const streams = { ...compileStreams, ...runStreams, ...paymentStreams, ...workerFaultStreams, ...statusStreams } as const
 
 export type OperationName = keyof typeof routes | keyof typeof streams
 

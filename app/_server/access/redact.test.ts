@@ -158,7 +158,17 @@ const statistics = { incidents: [{ runs: 1, cause: 'private' }], sources: source
 const withoutCauses = { incidents: [{ runs: 1, cause: '' }] }
 const uploadProblem = { run: 'a', message: 'private', remedy: 'private' }
 
+const payment = { id: 'private', round: 'private', idHash: '0x01', note: '', transfers: [{ amount: '1' }] }
+const payments = ['paid', 'marked_done', 'not_paid'].map((state) => ({ ...payment, state }))
+const unnamed = { id: null, round: null, idHash: '0x01', note: WITHHELD, transfers: null }
+const withheldPayments = [
+  { ...payment, id: null, round: null, state: 'paid' },
+  { ...unnamed, state: 'marked_done' },
+  { ...unnamed, idHash: null, state: 'not_paid' },
+]
+
 test.each([
+  ['listPayments', { payments }, { payments: withheldPayments, withheld: true }],
   ['listOpenItems', { total: 1, items: [FAILURE] }, { items: [WITHHELD_FAILURE] }],
   ['getFeedValues', { values: ['1'], skipped: ['2'], sources: { values: ['3'] } }, { skipped: [], sources: undefined }],
   ['getDeploymentStatistics', statistics, { ...withoutCauses, sources: sourcesWith(null) }],

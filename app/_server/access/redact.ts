@@ -10,6 +10,7 @@ import {
   WITHHELD,
   withholdDeployment,
   withholdFinding,
+  withholdPayment,
   withholdRequest,
   withholdRun,
   withholdSummary,
@@ -108,6 +109,8 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
     if (!(await isWithheld(request, subject))) return reply
     return { ...reply, items: reply.items.map((item) => ({ ...item, reason: WITHHELD, remedy: '' })) }
   },
+  listPayments: async (reply, request, subject) =>
+    (await isWithheld(request, subject)) ? { ...reply, payments: reply.payments.map(withholdPayment), withheld: true } : reply,
   getFeedValues: async (reply, request, subject) =>
     (await isWithheld(request, subject)) ? { ...reply, skipped: [], sources: undefined } : reply,
   async getDeploymentStatistics(reply, request, subject) {

@@ -409,6 +409,8 @@ describe('a read-only link', () => {
         'listAgreedValues',
         'listMessages',
         'listOpenItems',
+        'listPayments',
+        'downloadStatement',
         'listRequests',
         ...ofRun,
       ],

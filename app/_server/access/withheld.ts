@@ -1,4 +1,4 @@
-import type { ConsumerRequest, DeploymentSummary, Finding, Run, RunSummary } from '@/app/_schemas'
+import type { ConsumerRequest, DeploymentSummary, Finding, ListedPayment, Run, RunSummary } from '@/app/_schemas'
 import { CAUSES, type FailedDelivery, isCause, type RunEvent } from '@/engine/core'
 import { bundleFacts } from '../bundles/bundles'
 import { database } from '../database'
@@ -75,6 +75,13 @@ export function withholdFinding({ detail: _, fix, ...finding }: Finding): Findin
 
 /** A request without the reason of its failure. Its state is public, since it follows from the chain and its runs’ statuses. */
 export const withholdRequest = (request: ConsumerRequest): ConsumerRequest => ({ ...request, message: request.message && WITHHELD })
+
+/** Leaves a payment its state, and what the chain shows of it. */
+export function withholdPayment(payment: ListedPayment): ListedPayment {
+  const unnamed = { ...payment, id: null, round: null }
+  if (payment.state === 'paid') return unnamed
+  return { ...unnamed, idHash: payment.state === 'marked_done' ? payment.idHash : null, transfers: null, note: WITHHELD }
+}
 
 /** A revert reason may quote the call’s arguments, which are not public if the call was never sent. */
 const withholdFailure = ({ revert: _, ...failure }: FailedDelivery): FailedDelivery => ({ ...failure, message: WITHHELD, remedy: '' })

@@ -35,7 +35,7 @@ export const usesSafe = ({ targets }: Pick<DeploymentTerms, 'targets'>): boolean
   Object.values(targets).some((list) => list.some(({ contract }) => contract === 'safe'))
 
 /** Returns the terms and the accounts of a deployment’s versions, newest first. */
-async function findVersions(id: string): Promise<{ terms: DeploymentTerms; accounts: readonly StepAccount[] }[]> {
+export async function findVersions(id: string): Promise<{ terms: DeploymentTerms; accounts: readonly StepAccount[] }[]> {
   const rows = await database().deploymentVersion.findMany({
     where: { deploymentId: id },
     orderBy: { n: 'desc' },

@@ -34,6 +34,9 @@ const OPTIONS = {
   unpaid: { type: 'boolean' },
   until: { type: 'string' },
   from: { type: 'string' },
+  to: { type: 'string' },
+  month: { type: 'string' },
+  state: { type: 'string' },
   keep: { type: 'string', multiple: true },
   waive: { type: 'string', multiple: true },
   unwaive: { type: 'string', multiple: true },
@@ -54,6 +57,7 @@ const ACTIONS = [
   'close',
   'checklist',
   'safe',
+  'payments',
   'items',
   'dismiss',
   'resume-calls',
@@ -74,6 +78,7 @@ phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
 phat deployments checklist ID|FILE [--key-file KEY] [--consumer NAME] [--waive ITEM --reason TEXT] [--unwaive ITEM]
 phat deployments safe ID|FILE [--key-file KEY] [--out DIR]
+phat deployments payments ID|FILE [--key-file KEY] [--month MONTH|--from DAY --to DAY] [--state paid|unpaid] [--out FILE]
 phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--unpaid] [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
@@ -91,6 +96,7 @@ release lets held values through their Jump limits, and starts a run if the work
 checklist prints the go-live checklist, and exits with 1 while anything on it is open. With --json, it prints {ok, id, items}.
 safe checks on chain what Safes have granted to the deployment, and exits with 1 on any finding. With --json, it prints {ok, id, grants, written}.
 With --out, it writes the files for Safe’s Transaction Builder that apply: setup, move, revoke or approvals. It first checks them against the signed version.
+payments lists the payments from Safes with their totals, or with --out, writes them as CSV. It exits with 1 if the statement is incomplete, but not merely because its period has not ended. With --json, it prints {ok, id, payments, totals, counts, gaps}.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
 retry asks the committee to sign a contract call again, after its report expired undelivered, and first prints its values on standard error. For a list that came from a source, it starts a run that reads the list again. It also retries a chain event whose state was pruned, and pays a missed payday.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
@@ -129,9 +135,12 @@ The installation may have withheld an approved version from the nodes. If that v
   --reason TEXT         why it is waived, in up to 200 characters
   --unwaive ITEM        undo a waiver; repeatable
   --alert-channel FILE  with checklist, set and test the deployment’s alert channel. FILE has the Notify brick’s settings, such as {"channel": "slack", "url": "…"}
-  --from EVIDENCE       the evidence of the deployment’s newest run
+  --month MONTH         with payments, a month in UTC, such as 2027-01
+  --to DAY              with payments, the last day in UTC, such as 2027-01-31; it is included
+  --state STATE         with payments, only the paid or the unpaid ones
+  --from EVIDENCE       the evidence of the deployment’s newest run; with payments, the first day
   --keep FILE           a file with signed actions that must stay valid: older evidence, or the output of phat recover --json; repeatable
-  --out FILE            the new file for the proposal; with safe, the folder for its files
+  --out FILE            the new file for the proposal; with safe, the folder for its files; with payments, the CSV file
   --follow              wait until the run ends; the output and the exit code are those of phat runs show
   --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, resumed, item, unknown, total, next} for resume-calls, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
                         An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
@@ -139,8 +148,11 @@ The installation may have withheld an approved version from the nodes. If that v
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [verb = 'list', ...rest] = positionals
     const choice = readItemChoice(verb, values)
-    if (verb !== 'replace-owner' && (values.from ?? values.keep ?? (verb === 'safe' ? undefined : values.out)) !== undefined)
-      throw new UsageError('--from, --keep and --out apply only to replace-owner. safe also takes --out.')
+    const isMisplaced = (value: unknown, verbs: readonly string[]) => value !== undefined && !['replace-owner', ...verbs].includes(verb)
+    if (isMisplaced(values.keep, []) || isMisplaced(values.from, ['payments']) || isMisplaced(values.out, ['safe', 'payments']))
+      throw new UsageError('--from, --keep and --out apply only to replace-owner. safe also takes --out, and payments --from and --out.')
+    if (verb !== 'payments' && (values.month ?? values.to ?? values.state) !== undefined)
+      throw new UsageError('--month, --to and --state apply only to payments.')
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
     if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
       throw new UsageError('--pair, --margin and --for apply only to release.')
@@ -164,6 +176,7 @@ The installation may have withheld an approved version from the nodes. If that v
     if (action === 'show') return show(await connectToRead(rest[0], values), values.json).then(() => EXIT.ok)
     if (action === 'checklist') return runChecklist(rest[0], values)
     if (action === 'safe') return (await import('../deploying/safe-grants')).runSafe(rest[0], values)
+    if (action === 'payments') return (await import('../deploying/payments')).runPayments(rest[0], values)
     if (action === 'resume-calls') return resumeCalls(rest[0], values).then(() => EXIT.ok)
     if (action === 'items' || action === 'dismiss') {
       await manageOpenItems(rest[0], choice, values)

@@ -14,6 +14,7 @@ const texts = deploymentTexts.tabs
 const loading = { fallback: <SkeletonRows rows={4} /> }
 const CONTENTS = {
   runs: RunsTab,
+  payments: lazyComponent(() => import('../payments/payments-card').then(({ PaymentsCard }) => PaymentsCard), loading),
   sources: lazyComponent(() => import('./sources-tab').then(({ SourcesTab }) => SourcesTab), loading),
   integration: lazyComponent(() => import('./integration-tab').then(({ IntegrationTab }) => IntegrationTab), loading),
   settings: lazyComponent(() => import('./settings-tab').then(({ SettingsTab }) => SettingsTab), loading),

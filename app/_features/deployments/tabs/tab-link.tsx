@@ -2,7 +2,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 
 /** The tabs of a deployment’s page. */
-export type TabName = 'runs' | 'sources' | 'integration' | 'settings'
+export type TabName = 'runs' | 'payments' | 'sources' | 'integration' | 'settings'
 
 /** The id of the element that holds the tabs. */
 export const TABS_ID = 'deployment-tabs'

@@ -53,6 +53,11 @@ export const queueCodes: CodeGroup = {
       cause: 'There are more open items than the list showed when you chose to dismiss them all, so none was dismissed.',
       remedy: 'Read the list again, and then dismiss them.',
     },
+    statement_changing: {
+      title: 'The payments changed while they were read',
+      cause: 'A long statement is read in pages, and payments were made between them each time. The result could have lacked some.',
+      remedy: 'Try again once the current run has ended, choose a shorter period, or download the CSV file from the deployment’s page.',
+    },
     open_item_unknown: {
       title: 'The item is not open',
       cause: 'The deployment has no open item of that name. It may have been superseded, dismissed or signed again.',

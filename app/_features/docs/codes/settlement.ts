@@ -64,7 +64,7 @@ export const settlementCodes: CodeGroup = {
       title: 'An item was not paid as listed',
       cause:
         'Its id had been used with another recipient, amount or argument, and an id is paid only once. After a restore, a repeated run may also list items that its delivered report did not have.',
-      remedy: 'Find the earlier payment in the Safe’s history, and list anything that is still owed under a new id.',
+      remedy: 'Find the earlier payment under Payments on the deployment’s page, and list anything that is still owed under a new id.',
     },
     group_frozen: {
       title: 'The feed group is frozen',

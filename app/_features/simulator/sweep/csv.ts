@@ -1,3 +1,4 @@
+import { writeCsv } from '@/engine/core'
 import type { Outcome } from './play'
 import { type Experiment, MEASURES } from './settings'
 
@@ -11,7 +12,7 @@ export function csvOf({ vary, workers, days, rule }: Experiment, outcomes: reado
     rule,
     ...MEASURES.map((measure) => outcome[measure] ?? ''),
   ])
-  return [[vary, 'seed', 'workers', 'days', 'rule', ...MEASURES], ...rows].map((row) => `${row.join(',')}\r\n`).join('')
+  return writeCsv([[vary, 'seed', 'workers', 'days', 'rule', ...MEASURES], ...rows])
 }
 
 /** Returns, for each swept value in order, the result of each seed and their mean. */

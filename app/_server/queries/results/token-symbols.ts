@@ -16,7 +16,7 @@ async function readSymbol(id: string, allowance: AccountAllowance): Promise<stri
 }
 
 /** Looks up the symbols of the tokens that some jobs pay. A process reads each symbol once, however many runs and deployments pay the token. */
-export async function findTokenSymbols(accounts: readonly StepAccount[]) {
+export async function findTokenSymbols(accounts: readonly Pick<StepAccount, 'chain' | 'allowances'>[]) {
   const tokens = accounts.flatMap(({ chain, allowances }) =>
     allowances.flatMap((one) => (one.asset === zeroAddress ? [] : { chain, ...one })),
   )

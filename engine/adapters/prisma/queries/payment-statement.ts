@@ -81,3 +81,13 @@ export async function loadStatementTotals(db: Reader, scope: StatementScope) {
   const [sums] = z.tuple([z.object({ totals: z.array(totalSchema), counts: countsSchema })]).parse(found)
   return sums
 }
+
+const coverageSchema = z.object({ chain: z.string(), safe: hex, job: hex, untilMs: z.number(), unsearchedUntilMs: z.number().nullable() })
+
+/** Reads how far the chain has been searched for each of a deployment’s jobs. A job that has not been searched is left out. */
+export async function loadCoverage(db: Reader, deployment: string) {
+  const found =
+    await db.$queryRaw`select chain, safe, job, until_ms::float8 as "untilMs", unsearched_until_ms::float8 as "unsearchedUntilMs"
+    from payment_scan where deployment_id = ${deployment}`
+  return z.array(coverageSchema).parse(found)
+}

@@ -206,7 +206,7 @@ export function explainMismatch(
     },
     changed.length > 0 && {
       message: `${list(changed)} skipped, because the same id was used before with another recipient, amount or argument.`,
-      remedy: `Find that payment in the Safe’s history. List anything that is still owed under a new id. If the old id stays in the list, ${markDoneCall(batch, changed.slice(0, MAX_NAMED_ITEMS))}.`,
+      remedy: `Find that payment under Payments on the deployment’s page. List anything that is still owed under a new id. If the old id stays in the list, ${markDoneCall(batch, changed.slice(0, MAX_NAMED_ITEMS))}.`,
     },
   ].flatMap((part) => part || [])
   const join = (field: 'message' | 'remedy') => parts.map((part) => part[field]).join(' ')
