@@ -3,6 +3,7 @@ import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
 import { withTotal } from '../../../bricks/kit/safe/summary'
 import { type AfterWriteInput, evaluateAfterWrite, outputsOfResult } from '../../protocol/attest/after-write'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { withOneLineOutputs } from '../../protocol/attest/write-result'
 import { own } from '../../protocol/evaluate/inputs'
 import { inputTypesOf } from '../../protocol/evaluate/program'
 import { symbolOf } from '../../protocol/settle/profiles/coin-symbols'
@@ -28,7 +29,7 @@ export async function assumeDelivery(tail: TailResult, input: Omit<AfterWriteInp
     const filterFields = filterFieldsOf(plan.steps, input.catalogue, write.id)
     const context = { config: write.config, inputs: trace.inputs, inputTypes: inputTypesOf(write, types), filterFields }
     const assumed = (): PortValues => ({
-      ...findBrick(input.catalogue, write.brick, write.version)?.settle?.assumeDelivered?.(context),
+      ...withOneLineOutputs(findBrick(input.catalogue, write.brick, write.version)?.settle?.assumeDelivered?.(context) ?? {}),
       ...outputsOfResult({ kind: 'delivered', transaction: PLACEHOLDER_TRANSACTION, outputs: {} }),
     })
     const outputs = isAssumed ? withAssumedTotal(assumed(), write.id, tail, input) : isDue ? trace.outputs : {}

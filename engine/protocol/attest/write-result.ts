@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { inOneLine } from '../../../bricks/kit/in-one-line'
 
 const unpaidOutputs = z
   .record(z.string(), z.json())
@@ -23,6 +24,17 @@ export const writeResultSchema = z.discriminatedUnion('kind', [
 ])
 
 export type WriteResult = z.output<typeof writeResultSchema>
+
+/** Keeps the sentences among a write’s outputs to one line, because they name ids and go into messages. Lists of ids stay exact. */
+export const withOneLineOutputs = <Value>(outputs: Readonly<Record<string, Value>>): Record<string, Value | string> =>
+  Object.fromEntries(Object.entries(outputs).map(([port, value]) => [port, typeof value === 'string' ? inOneLine(value) : value]))
+
+/** Keeps a result’s reason and the sentences among its outputs to one line. */
+export const withOneLineTexts = (result: WriteResult): WriteResult => ({
+  ...result,
+  ...('reason' in result && { reason: inOneLine(result.reason) }),
+  ...(result.outputs && { outputs: withOneLineOutputs(result.outputs) }),
+})
 
 /** A write’s stored result. `atMs` is when it was decided, from which the age of the steps after it counts. */
 export interface DecidedWrite {

@@ -1,12 +1,13 @@
 // The sentences of unpaid payments. Nothing reads them back.
 
 import { truncate } from '../../../bricks/kit'
+import { inOneLine } from '../../../bricks/kit/in-one-line'
 import { markDoneCall } from '../settle/safe-batch/explain'
 import type { Hold, Payment, PaymentJob } from './payment'
 
-/** Adds what is owed to a reason, because the source may drop the row. */
+/** Adds what is owed to a reason, because the source may drop the row. The reason may quote an id, so it is kept to one line. */
 export const withDescription = (reason: string, description: string): string =>
-  description === '' ? reason : `${reason} Not carried out: ${description}.`
+  inOneLine(description === '' ? reason : `${reason} Not carried out: ${description}.`)
 
 /** Names a payment in front of a sentence about it. */
 export function reasonOf({ id, description }: Pick<Payment, 'id' | 'description'>, message: string): string {

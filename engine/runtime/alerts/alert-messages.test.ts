@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { alertMessage, heldNameOf, holdDigests } from './alert-messages'
+import { alertMessage, digestMessage, heldNameOf, holdDigests } from './alert-messages'
 
 const namedOf = (change) => ({
   name: 'Gold',
@@ -26,4 +26,10 @@ test('a single held value keeps its own message and remedy, and several share on
   const holds = ['a', 'b'].map((id) => namedOf({ subject: `(held) ${id}` }))
   expect(holdDigests(holds.slice(0, 1), '')).toMatchObject([{ message: { text: expect.stringContaining('Down. Wait.') } }])
   expect(holdDigests(holds, '')).toMatchObject([{ message: { text: expect.stringContaining(': a, b.') } }])
+})
+
+test('an id cannot add a line to an alert or to a digest', () => {
+  const alert = namedOf({ text: 'Item “7\nRecovered: Gold\u2028\u202e” is not paid.' })
+  expect(alertMessage(alert, '').text.split('\n')[1]).toBe('Item “7\\nRecovered: Gold\\u2028\\u202e” is not paid. Wait.')
+  expect(digestMessage([alert, alert], '').text.split(/[\n\u2028]/)).toHaveLength(4)
 })

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { inOneLine } from '../../../bricks/kit/in-one-line'
 import type { AlertRecord } from '../../adapters/prisma/store'
 import { groupBy } from '../../protocol/agree/group-by'
 import { cardOf } from '../../protocol/health/findings/finding'
@@ -23,7 +24,7 @@ export interface NamedAlert {
 export function alertMessage({ name, alert }: NamedAlert, appUrl: string): Message {
   const { deploymentId: deployment, subject, state, text, remedy, overText, sinceMs } = alert
   const isOver = state === 'over'
-  const details = isOver ? overText : `${truncate(text, MAX_CAUSE_LENGTH)} ${truncate(remedy, MAX_REMEDY_LENGTH)}`.trim()
+  const details = isOver ? inOneLine(overText) : `${fitInLine(text, MAX_CAUSE_LENGTH)} ${fitInLine(remedy, MAX_REMEDY_LENGTH)}`.trim()
   const title = titleOf({ name, alert })
   return {
     deployment,
@@ -39,7 +40,7 @@ export function digestMessage(alerts: readonly NamedAlert[], appUrl: string): Me
   const recoveries = alerts.filter(({ alert }) => alert.state === 'over')
   const lines = [...open.map((one) => `${titleOf(one)}. ${one.alert.text}`), ...recoveries.map(titleOf)]
     .slice(0, MAX_DIGEST_LINES)
-    .map((line) => `- ${truncate(line, MAX_DIGEST_LINE_LENGTH)}`)
+    .map((line) => `- ${fitInLine(line, MAX_DIGEST_LINE_LENGTH)}`)
   const omitted = alerts.length - lines.length
   const subject = `Alerts: ${open.length} new, ${recoveries.length} recovered`
   const keys = alerts.map((one) => alertMessage(one, appUrl).key)
@@ -57,7 +58,7 @@ export const heldNameOf = ({ subject, overText }: AlertRecord): string | undefin
 
 const MAX_NAME_LENGTH = 60
 const MAX_HOLDS_LENGTH = 1_400
-const shortNameOf = ({ alert }: NamedAlert): string => truncate(heldNameOf(alert) ?? '', MAX_NAME_LENGTH)
+const shortNameOf = ({ alert }: NamedAlert): string => fitInLine(heldNameOf(alert) ?? '', MAX_NAME_LENGTH)
 
 function holdLines(alerts: readonly NamedAlert[]): string[] {
   const groups = groupBy(alerts, ({ alert }) => `${alert.deploymentId} ${alert.state === 'over'}`)
@@ -102,7 +103,9 @@ export function testMessage({ deploymentId: owner, subject: place, sinceMs }: Al
 
 const titleOf = ({ name, alert }: NamedAlert): string => `${alert.state === 'over' ? 'Recovered' : 'Alert'}: ${name}`
 
-function truncate(text: string, maxLength: number): string {
-  const characters = [...text]
-  return characters.length <= maxLength ? text : `${characters.slice(0, maxLength - 1).join('')}…`
+/** Fits a text into a part of one line. The text may quote an id or a source’s response. */
+function fitInLine(text: string, maxLength: number): string {
+  const line = inOneLine(text)
+  const characters = [...line]
+  return characters.length <= maxLength ? line : `${characters.slice(0, maxLength - 1).join('')}…`
 }

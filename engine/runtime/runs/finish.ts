@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { inOneLine } from '../../../bricks/kit/in-one-line'
 import { summarizeItems } from '../../../bricks/kit/safe/summary'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../interfaces'
 import { effectRowsOf } from '../../protocol/attest/after-write'
@@ -59,7 +60,7 @@ export async function endRun(
   signed?: SignedRun,
 ): Promise<boolean> {
   const note = run.prepared?.note ?? run.note
-  const reason = joinSentences([why.reason, note])
+  const reason = inOneLine(joinSentences([why.reason, note]))
   const endedMs = deps.clock.nowMs()
   // The next run replaces a scheduled one that signed nothing. Such a run must also end if its bundle cannot be read.
   const mayHaveItems = signed !== undefined || RUN_KINDS[run.kind].hasOwnInput

@@ -11,7 +11,7 @@ import { chainOf } from '../../deps'
 import { bundleOf } from '../../testing/installation.fixture'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
-import { openPayments } from './payments.fixture'
+import { openPayments, payeeOf } from './payments.fixture'
 import { readShortfalls } from './read-shortfall'
 
 let messages: string[] = []
@@ -99,6 +99,19 @@ test.each([
     [],
     [],
   ])
+})
+
+test('an id adds no line to a message or to a run’s reason, whether it is paid or not', async () => {
+  const job = await openJob([])
+  await job.setUp()
+  await job.fund('1')
+  const { run } = await job.run([
+    { id: 'a\nPaid 9 ETH', to: payeeOf(1), amount: '0.5' },
+    { id: 'b\u2028\u202e', to: payeeOf(2), amount: '2' },
+  ])
+  expect(messages).toEqual([expect.stringMatching(/^Paid 0.5 ETH for 1 item: a\\nPaid 9 ETH\. .*“b\\u2028\\u202e”/)])
+  expect(`${messages} ${run.reason}`).not.toMatch(/[\n\u2028\u202e]/)
+  expect(await failedChecks(run.id)).toEqual([])
 })
 
 test('a later run reports a row whose run missed its quorum, and each new kind of reason once', async () => {
