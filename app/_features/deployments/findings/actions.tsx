@@ -141,6 +141,7 @@ const ACTIONS: Readonly<Record<string, ActionOf>> = {
   committee_degraded: operators,
   enclave_outdated: operators,
   value_held: release,
+  safe_short_of_funds: run,
   open_items: run,
   runs_failing: run,
   run_failed: run,
