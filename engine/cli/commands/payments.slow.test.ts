@@ -137,6 +137,14 @@ test('a statement says what it may lack', async () => {
   expect(headers.get('content-disposition')).toContain('2020-01-incomplete.csv')
 })
 
+test('the statement of a closed deployment is complete once the search has passed its last report', async () => {
+  const gapsOfAllTime = async () => (await download('')).headers.get('statement-gaps')
+  await coverUntil(FEBRUARY_MS)
+  expect(await gapsOfAllTime()).toBe('search_behind')
+  await database().deployment.update({ where: { id: job.deployment }, data: { status: 'closed', updatedMs: JANUARY_MS } })
+  expect(await gapsOfAllTime()).toBeNull()
+})
+
 test.each(['month=2020-13', 'month=2020-01&to=2020-01-05', 'from=2020-02-30', 'from=2020-01-02&to=2020-01-01', 'mnth=2020-01'])(
   'the period %s is refused',
   async (query) => expect((await download(query)).status).toBe(400),

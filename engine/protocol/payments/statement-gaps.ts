@@ -11,12 +11,21 @@ export const statementGapSchema = z.object({
 export type StatementGap = z.output<typeof statementGapSchema>
 
 /** How far the chain has been searched for one job’s payments. */
-export interface JobCoverage {
+interface JobCoverage {
   /** The record is complete up to this block time. */
   untilMs: number
   /** Payments up to this time may be missing nevertheless. */
   unsearchedUntilMs: number | null
+  /** The time after which none of a closed deployment’s reports is valid. */
+  expiryMs: number | null
 }
+
+/** The clocks of a report’s signers may be this far ahead of the one that has closed its deployment. */
+const CLOCK_SKEW_MS = 60_000
+
+/** Whether a closed deployment’s last report has expired in a block that the record covers. The search then ends. */
+export const coversLastReport = ({ untilMs, expiryMs }: Pick<JobCoverage, 'untilMs' | 'expiryMs'>): boolean =>
+  expiryMs !== null && untilMs > expiryMs + CLOCK_SKEW_MS
 
 /** The search follows final blocks, so it is always somewhat behind. On most chains, a block is final well within this time. */
 const USUAL_LAG_MS = 3_600_000
@@ -39,7 +48,7 @@ function gapAtEnd({ untilMs = Number.POSITIVE_INFINITY }: Period, jobs: Statemen
   const searched = jobs.filter((job) => job !== undefined)
   if (searched.length < jobs.length)
     return { code: 'search_behind', message: 'The chain has not been searched for payments yet, so some may be missing.' }
-  const coveredMs = Math.min(...searched.map((job) => job.untilMs))
+  const coveredMs = Math.min(...searched.filter((job) => !coversLastReport(job)).map((job) => job.untilMs))
   if (coveredMs >= untilMs) return undefined
   const time = `${formatStatementTime(coveredMs)} UTC`
   const isUpToDate = untilMs > nowMs && nowMs - coveredMs <= USUAL_LAG_MS

@@ -12,7 +12,11 @@ test.each([
   expect(periodOf(named)).toEqual({ fromMs: at(`${from}T00:00`), untilMs: at(`${until}T00:00`) })
 })
 
-const searched = (until: string, unsearched?: string) => ({ untilMs: at(until), unsearchedUntilMs: unsearched ? at(unsearched) : null })
+const searched = (until: string, unsearched?: string) => ({
+  expiryMs: null,
+  untilMs: at(until),
+  unsearchedUntilMs: unsearched ? at(unsearched) : null,
+})
 
 test.each([
   ['is covered', '2027-02-01T00:20', [searched('2027-02-01T00:00')], []],
@@ -23,6 +27,7 @@ test.each([
   ['has one job that lags', '2027-03-01T00:00', [searched('2027-03-01T00:00'), searched('2027-01-20T00:00')], ['search_behind']],
   ['starts in unsearched blocks', '2027-03-01T00:00', [searched('2027-03-01T00:00', '2027-01-01T00:00')], ['history_missing']],
   ['starts after the unsearched blocks', '2027-03-01T00:00', [searched('2027-03-01T00:00', '2026-12-31T23:59')], []],
+  ['its deployment was closed in', '2027-03-01T00:00', [{ ...searched('2027-01-20T00:02'), expiryMs: at('2027-01-20T00:00') }], []],
   ['has no job', '2027-01-10T12:00', [], []],
 ])('the gaps of a January that %s', (_, now, jobs, codes) => {
   const gaps = findStatementGaps({ period: periodOf({ month: '2027-01' }), jobs, withoutAmount: 0, nowMs: at(now) })

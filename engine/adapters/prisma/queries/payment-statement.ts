@@ -3,6 +3,7 @@ import { transferSchema } from '../../../protocol/payments/payment'
 import { type Period, type StatementFilter, statementStateSchema } from '../../../protocol/payments/statement'
 import { Prisma, type Transaction } from '../client'
 import { hex } from '../column-schemas'
+import { EXPIRY_MS, PAYING_VERSIONS } from '../stores/payment-scan-store'
 
 type Reader = Pick<Transaction, '$queryRaw'>
 
@@ -82,12 +83,20 @@ export async function loadStatementTotals(db: Reader, scope: StatementScope) {
   return sums
 }
 
-const coverageSchema = z.object({ chain: z.string(), safe: hex, job: hex, untilMs: z.number(), unsearchedUntilMs: z.number().nullable() })
+const coverageSchema = z.object({
+  chain: z.string(),
+  safe: hex,
+  job: hex,
+  untilMs: z.number(),
+  unsearchedUntilMs: z.number().nullable(),
+  expiryMs: z.number().nullable(),
+})
 
 /** Reads how far the chain has been searched for each of a deployment’s jobs. A job that has not been searched is left out. */
 export async function loadCoverage(db: Reader, deployment: string) {
   const found =
-    await db.$queryRaw`select chain, safe, job, until_ms::float8 as "untilMs", unsearched_until_ms::float8 as "unsearchedUntilMs"
+    await db.$queryRaw`select chain, safe, job, until_ms::float8 as "untilMs", unsearched_until_ms::float8 as "unsearchedUntilMs",
+      (select ${EXPIRY_MS} from ${PAYING_VERSIONS} where d.id = ${deployment} group by d.id)::float8 as "expiryMs"
     from payment_scan where deployment_id = ${deployment}`
   return z.array(coverageSchema).parse(found)
 }

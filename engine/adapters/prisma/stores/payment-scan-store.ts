@@ -2,7 +2,7 @@ import { type Hex, zeroHash } from 'viem'
 import * as z from 'zod'
 import type { PaymentJob } from '../../../protocol/payments/payment'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import type { Database } from '../client'
+import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 
 const time = z.coerce.number()
@@ -46,6 +46,15 @@ export interface PaymentScanStore {
   listKnownIds(job: PaymentJob): Promise<string[]>
 }
 
+/** Joins each deployment `d` with those of its versions `v` that pay from a Safe. */
+export const PAYING_VERSIONS = Prisma.sql`deployment d join deployment_version v on v.deployment_id = d.id
+  and jsonb_path_exists(v.signed_act, '$.act.terms.targets.*[*] ? (@.contract == "safe")')`
+
+/** Aggregates those versions into their deployment’s `expiryMs`. */
+export const EXPIRY_MS = Prisma.sql`case when d.status = 'closed' and not exists (select from run where deployment_id = d.id and ended_ms is null)
+  then greatest(d.updated_ms, (select ended_ms from run where deployment_id = d.id order by number desc limit 1))
+    + max((v.signed_act #>> '{act,terms,validityMs}')::bigint) end`
+
 const whereOf = ({ deployment, chain, safe, job }: PaymentJob) => ({ deploymentId: deployment, chain, safe, job })
 
 /** Implements `PaymentScanStore` in Postgres. */
@@ -54,11 +63,8 @@ export const createPaymentScanStore = (db: Database): PaymentScanStore => ({
     z.array(deploymentSchema).parse(
       await db.$queryRaw`select d.id, d.created_ms as "createdMs",
           jsonb_agg(jsonb_build_object('n', v.n, 'bundleId', v.bundle_cid) order by v.n desc) as versions,
-          case when d.status = 'closed' and not exists (select from run where deployment_id = d.id and ended_ms is null)
-            then greatest(d.updated_ms, (select ended_ms from run where deployment_id = d.id order by number desc limit 1))
-              + max((v.signed_act #>> '{act,terms,validityMs}')::bigint) end as "expiryMs"
-        from deployment d join deployment_version v on v.deployment_id = d.id
-        where jsonb_path_exists(v.signed_act, '$.act.terms.targets.*[*] ? (@.contract == "safe")')
+          ${EXPIRY_MS} as "expiryMs"
+        from ${PAYING_VERSIONS}
         group by d.id order by d.id`,
     ),
   paymentScans: async () => z.array(scanSchema).parse(await db.paymentScan.findMany()),

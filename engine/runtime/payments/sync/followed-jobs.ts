@@ -1,14 +1,12 @@
 import type { SettleAccount } from '../../../../bricks/kit'
 import type { PayingDeployment, PaymentCursor } from '../../../adapters/prisma/store'
 import type { PaymentJob } from '../../../protocol/payments/payment'
+import { coversLastReport } from '../../../protocol/payments/statement-gaps'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { listSafeJobs } from '../../../protocol/settle/safe-grant/jobs'
 import type { RuntimeDeps } from '../../deps'
 import { accountsOn } from '../../runs/safe/review-running'
 import { logFailure } from './log-failure'
-
-/** The clocks of a report’s signers may be this far ahead of the one that has closed its deployment. */
-const CLOCK_SKEW_MS = 60_000
 
 /** A job that some version of a deployment has. */
 export interface FollowedJob extends PaymentJob {
@@ -26,8 +24,7 @@ export interface JobScan extends FollowedJob {
 export const scanKeyOf = (job: PaymentJob): string => `${job.deployment}/${jobKeyOf(job)}`
 
 /** Whether a closed deployment’s last report has expired in a block that the record covers. */
-export const isFinished = ({ owner: { expiryMs }, cursor }: JobScan): boolean =>
-  expiryMs !== null && cursor.untilMs > expiryMs + CLOCK_SKEW_MS
+export const isFinished = ({ owner: { expiryMs }, cursor }: JobScan): boolean => coversLastReport({ untilMs: cursor.untilMs, expiryMs })
 
 /** Lists the jobs of all versions of all deployments on the configured chains, with their cursors if they have one. */
 export async function listFollowedJobs(deps: RuntimeDeps): Promise<(FollowedJob | JobScan)[]> {
