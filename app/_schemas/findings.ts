@@ -18,6 +18,7 @@ export const findingSchema = publicFindingSchema.extend({
   harm: z.string(),
   remedy: z.string(),
   detail: z.string().optional(),
+  itemCause: z.string().optional().meta({ description: 'With the cause `open_items`: the error code that these items share.' }),
   chain: z.string().optional(),
   runId: z.string().optional(),
   fix: fixSchema.optional(),

@@ -67,6 +67,10 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
       or id in (select run_id from open_item where closed_ms is null) as "isLive" from run order by 2`)
     // 0.4.0 stored no kinds, and the migration fills in only those of live runs.
     expect(filled.rows).toEqual([false, true].map((isLive) => ({ isLive, hasKind: isLive || !name.startsWith('528ff69b') })))
+    const causes = await database.query('select cause from current_open_item where run_id = any($1) order by 1', [
+      [recovered.runId, parked.runId],
+    ])
+    expect(causes.rows).toEqual([{ cause: 'call_recovered' }, { cause: 'event_pruned' }])
     const effects = await database.query(`select run_id from effect where status = 'pending'`)
     expect(effects.rows.map((row) => row.run_id).sort()).toEqual(Object.values(awaited).sort())
     for (const [file, run] of Object.entries(recorded.evidence))

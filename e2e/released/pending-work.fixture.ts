@@ -60,8 +60,9 @@ async function restoreChain(home: string, nowMs: () => number, defer: Defer) {
 /**
  * Opens a copy of a recording with the current engine, in this process and without the web app. The clocks of the engine, the database, the
  * chain and the node all run on from `startMs`. The engine and the node are not started. Workers may reach the hosts in `allow`.
+ * The SQL in `beforeUpgrade` runs on the release’s own schema.
  */
-export async function openAt(folder: string, startMs: number, defer: Defer, allow: string[] = []) {
+export async function openAt(folder: string, startMs: number, defer: Defer, allow: string[] = [], beforeUpgrade = '') {
   const temporary = unpackInstallation(folder)
   defer(() => rmSync(temporary, { recursive: true, force: true }))
   const home = path.join(temporary, 'phat')
@@ -70,9 +71,10 @@ export async function openAt(folder: string, startMs: number, defer: Defer, allo
 
   const { url, stop } = await startUnpackedPostgres(home)
   defer(stop)
-  await applyMigrations(url, { migrationsDir })
   const database = await connect(url)
   defer(() => database.end())
+  if (beforeUpgrade) await database.query(beforeUpgrade)
+  await applyMigrations(url, { migrationsDir })
   const { rows } = await database.query<{ ms: string }>('select clock_ms() as ms')
   await database.query(`create or replace function clock_ms() returns bigint language sql
     return (extract(epoch from clock_timestamp()) * 1000)::bigint + ${clock.nowMs() - Number(rows[0]?.ms)}`)

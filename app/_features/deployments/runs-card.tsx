@@ -30,10 +30,11 @@ export function RunsCard({ deployment }: { deployment: Deployment }) {
   const showOlder = runs.length < items.length ? () => setExpanded(true) : more
   const { status, role, targets, nextDueMs } = deployment
   const upkeep = status === 'running' && role !== 'viewer' && targets.find(({ isSampleUpkeep }) => isSampleUpkeep)
-  const openItems = deployment.findings?.find(({ cause }) => cause === 'open_items')?.detail
+  const openItems = deployment.findings?.filter(({ cause }) => cause === 'open_items') ?? []
+  const isQuoted = (run: RunSummary) => openItems.some(({ detail }) => detail?.startsWith(`Run ${run.number}: ${run.reason}`))
   // The card of the open items already gives this reason, so the row keeps only its result.
   const withoutRepeatedReason = (run: RunSummary): RunSummary =>
-    run.status === 'failed' && run.result && openItems?.startsWith(`Run ${run.number}: ${run.reason}`) ? { ...run, titledReason: '' } : run
+    run.status === 'failed' && run.result && isQuoted(run) ? { ...run, titledReason: '' } : run
   const end = (
     <div className="flex items-center gap-3">
       {nextDueMs !== null && (

@@ -89,7 +89,7 @@ describe('every cause, alone and in pairs', () => {
           const { alerts, recoveries } = scan(spans, [11, 12, 20, 25, 40])
           const [earlier, later] = firstEnd > secondEnd ? [second, first] : [first, second]
           // The alert about open items ends with its last item, so that the next item sends a new one.
-          const endsWithItems = earlier === 'open_items' && alerts.every(({ code }) => code === 'open_items')
+          const endsWithItems = earlier === 'open_items' && alerts.every(({ subject }) => subject === '(open items) delivery_reverted')
           const isEarly = isOutage(CAUSES[later]) && recoveries.at(-1)?.minute !== (endsWithItems ? 20 : 25)
           const name = `${first} until ${firstEnd}, then ${second}`
           // The alert about a lost source does not say that runs fail, so another one follows it.

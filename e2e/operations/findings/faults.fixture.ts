@@ -1,5 +1,6 @@
 import type { ChainFacts, HealthDetails, HealthFacts } from '@/engine/protocol/health/facts'
 import type { Cause } from '@/engine/protocol/health/findings/causes'
+import { openItemsSubjectOf } from '@/engine/protocol/health/open-items'
 
 export const MINUTE = 60_000
 export const START_MS = 2_400 * 60 * MINUTE
@@ -22,7 +23,7 @@ export function factsAt(nowMs: number, changes: readonly Change[]): HealthFacts 
     triggerError: null,
     retrying: null,
     queueReason: '',
-    firstOpenItem: null,
+    firstOpenItems: [],
     failing: null,
     failingFeeds: null,
     lastRun: { id: '0x02', reason: PRIVATE },
@@ -49,7 +50,10 @@ export function factsAt(nowMs: number, changes: readonly Change[]): HealthFacts 
     triggerErrorSinceMs: null,
   }
   return Object.assign(facts, ...changes, {
-    details: Object.assign(details, ...changes.map((one) => one.details)),
+    details: Object.assign(details, ...changes.map((one) => one.details), {
+      firstOpenItems: changes.flatMap((one) => one.details?.firstOpenItems ?? []),
+    }),
+    openItems: changes.flatMap((one) => one.openItems ?? []),
     checked: changes.flatMap((one) => one.checked ?? []),
     stalls: changes.flatMap((one) => one.stalls ?? []),
   })
@@ -60,6 +64,14 @@ export const failedRuns = (runs: number, sinceMs: number, code = 'too_few_source
   failures: { runs, sinceMs },
   details: { failing: { ...why, runs, failedMs, code, lastRunId: '0x02' } },
 })
+
+/** Open items that have one cause. */
+export const openItems =
+  (cause: string, count = 1): FaultFacts =>
+  (oldestMs) => ({
+    openItems: [{ cause, count, oldestMs }],
+    details: { firstOpenItems: [{ cause, runNumber: 7, reason: `${PRIVATE} ${cause}` }] },
+  })
 
 /** A problem that a check has stored. Each check has its own test of when it finds one. */
 const checked =
@@ -107,8 +119,10 @@ export const FAULTS: Record<Cause, FaultFacts> = {
       { node: 'limit', name: PRIVATE, value: '70', reference: '100', sinceMs, releaseMs: null, acceptance: {}, isAccepted: false },
     ],
   }),
-  safe_short_of_funds: checked('safe_short_of_funds'),
-  open_items: (oldestMs) => ({ openItems: { count: 1, oldestMs }, details: { firstOpenItem: { runNumber: 7, reason: PRIVATE } } }),
+  safe_short_of_funds: (sinceMs) => ({
+    checked: [{ cause: 'safe_short_of_funds', subject: openItemsSubjectOf('safe_short_of_funds'), sinceMs, message: 'A Safe is short.' }],
+  }),
+  open_items: openItems('delivery_reverted'),
   write_late: (dueMs) => ({
     missingWrites: [
       {

@@ -10,8 +10,9 @@ export const MAX_LISTED_WITH_CARDS = 10
 export const cardsOf = ({ id, findings = [] }: Summary, url: string) =>
   findings
     .filter(({ isSymptom }) => !isSymptom)
-    .map(({ cause, level, headline, harm, detail, remedy, fix, card }) => ({
+    .map(({ cause, level, headline, harm, detail, remedy, fix, card, itemCause }) => ({
       cause,
+      ...(itemCause && { itemCause }),
       level,
       headline,
       harm,
@@ -26,9 +27,17 @@ export const cardsOf = ({ id, findings = [] }: Summary, url: string) =>
 export function describeFindings(deployment: Summary, url: string): string[] {
   const { name, health, findings } = deployment
   if (!findings) return problemsOf(health).map(({ message, cause }) => oneLine(`“${name}”: ${message} (${cause})`))
-  return cardsOf(deployment, url).flatMap(({ cause, level, headline, harm, detail, remedy, fix, symptoms, url: link }) => {
+  return cardsOf(deployment, url).flatMap(({ cause, itemCause, level, headline, harm, detail, remedy, fix, symptoms, url: link }) => {
     const command = fix?.kind === 'replace_key' && fix.command
-    const lines = [harm, detail, ...symptoms.map((symptom) => `Symptom: ${symptom}`), remedy, command, link]
+    const lines = [
+      harm,
+      itemCause && `Cause: ${itemCause}`,
+      detail,
+      ...symptoms.map((symptom) => `Symptom: ${symptom}`),
+      remedy,
+      command,
+      link,
+    ]
     return ['', `“${name}”: ${headline} (${level}, ${cause})`, ...lines.flatMap((line) => (line ? `  ${line}` : []))].map(oneLine)
   })
 }

@@ -47,6 +47,11 @@ export interface Outstanding {
   oldestMs: number
 }
 
+/** The open items that have one cause. */
+interface ItemsOfCause extends Outstanding {
+  cause: string
+}
+
 /** The recorded activity of a deployment. Times are Unix ms. */
 export interface ActivityFacts {
   status: DeploymentStatus
@@ -67,7 +72,7 @@ export interface ActivityFacts {
   failures: Streak | null
   /** The active runs, except those that are still in the queue. */
   openRuns: readonly OpenRun[]
-  openItems?: Outstanding | null
+  openItems?: readonly ItemsOfCause[]
   /** From when senders must repeat their messages, while the open item that says so is open. */
   repeatFromMs?: number | null
   lostSources?: LostSource[]
@@ -95,8 +100,8 @@ export interface HealthDetails {
   retrying: { detail: string; remedy: string } | null
   /** What the first run in the queue waits for. Empty if it only waits for an earlier run, or if nothing is queued. */
   queueReason: string
-  /** The open item of the earliest run. */
-  firstOpenItem: { runNumber: number; reason: string } | null
+  /** For each cause, the open item of the earliest run. */
+  firstOpenItems: readonly { cause: string; runNumber: number; reason: string }[]
   /** The newest run that has ended. */
   lastRun: { id: Hex; reason: string } | null
   failing: { runs: number; code: string; reason: string; remedy: string; failedMs: number | null; lastRunId: Hex } | null

@@ -38,7 +38,7 @@ const webhook: Partial<HealthFacts> = { trigger: 'on_demand', nextDue: () => nul
 const pushedFeed = { ...webhook, targets: [target] }
 const keeper = { targets: [{ ...target, feed: null }], awaitsFinality: true, maxSkipMs: null, ...read(14 * MINUTE, true) }
 const watcher: Partial<HealthFacts> = { ...webhook, trigger: 'chain', checkedMs: NOW - 10_000 }
-const openItems = { count: 1, oldestMs: NOW - 9 * DAY }
+const openItems = [{ cause: 'messages_lost', count: 1, oldestMs: NOW - 9 * DAY }]
 const health = (change: Partial<HealthFacts>) => healthOf({ ...feed, ...change }, NOW)
 
 it.each<[string, Partial<HealthFacts>]>([

@@ -5,6 +5,7 @@ import { timingOf } from './find-delays'
 import { isOutage } from './findings/causes'
 import type { Finding } from './findings/finding'
 import { findingsOf } from './findings/findings-of'
+import { describeAllOpenItems, totalOpenItems } from './findings/open-item-problems'
 import { failingFeedsOf } from './findings/run-problems'
 import { availabilityAt } from './idle-writes'
 
@@ -20,7 +21,7 @@ export function healthOf(facts: HealthFacts, nowMs: number) {
   const timing = timingOf(facts, nowMs)
   const { heartbeatMs, writeDueMs, delays } = timing
   const findings = findingsOf(facts, nowMs, timing)
-  const { queue = null, openItems = null, heldValues = [], feedStreaks = [] } = facts
+  const { queue = null, heldValues = [], feedStreaks = [] } = facts
   const lastOutcome: LastOutcome = facts.failures || feedStreaks.length > 0 ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
   const isRunning = facts.status === 'running'
   const late = [...new Set(delays.flatMap(({ targets }) => targets))].filter(({ feed }) => feed !== null)
@@ -31,11 +32,11 @@ export function healthOf(facts: HealthFacts, nowMs: number) {
     findings,
     delays,
     queue,
-    openItems,
+    openItems: totalOpenItems(facts),
     lastOutcome,
     heartbeatMs,
     state: facts.status === 'running' ? stateOf(findings) : facts.status,
-    problem: isRunning ? problemOf(findings.find(isOutage), failingFeeds) : null,
+    problem: isRunning ? problemOf(findings.find(isOutage), failingFeeds, facts) : null,
     isUpgradeUntested: facts.isUpgradeUntested ?? false,
     lastWriteMs: facts.lastWrite?.atMs ?? null,
     writeDueMs: isRunning ? writeDueMs : null,
@@ -51,9 +52,10 @@ export function healthOf(facts: HealthFacts, nowMs: number) {
 const stateOf = ([worst]: readonly Finding[]): HealthState =>
   worst?.level === 'failing' || worst?.level === 'late' ? worst.level : 'healthy'
 
-/** `problem` is a released field, in which all failing feeds share one sentence, and a retried message counts as a stuck run. */
-function problemOf(finding: Finding | undefined, [feed, ...others]: readonly FailingFeed[]) {
+/** `problem` is a released field, in which all failing feeds share one sentence, as do all open items, and a retried message counts as a stuck run. */
+function problemOf(finding: Finding | undefined, [feed, ...others]: readonly FailingFeed[], facts: HealthFacts) {
   if (!finding) return null
+  if (finding.cause === 'open_items') return { cause: finding.cause, message: describeAllOpenItems(facts), sinceMs: finding.sinceMs }
   const message = finding.cause === 'feeds_failing' && feed ? describeFailingFeeds(feed, others.length) : finding.message
   return { cause: finding.cause === 'effect_retrying' ? 'run_stuck' : finding.cause, message, sinceMs: finding.sinceMs }
 }

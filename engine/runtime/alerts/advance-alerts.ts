@@ -3,6 +3,7 @@ import { isOutage } from '../../protocol/health/findings/causes'
 import { cardOf, type Finding, publicSubjectOf } from '../../protocol/health/findings/finding'
 import { ALERT_COOLDOWN_MS, isDue, markAlertSent, nextAlertState } from './alert-state'
 import type { FoundIncident } from './incidents-of'
+import { isReplacedCause, withItemRecovery } from './item-recoveries'
 
 /** How long a symptom may outlast its cause before it sends an alert of its own. */
 const AFTERMATH_MS = 600_000
@@ -48,8 +49,13 @@ export function advanceAlerts(stored: readonly AlertRecord[], incidents: readonl
   for (const change of ended.sort((a, b) => isCause(a) - isCause(b)))
     if (changes.some(({ alert }) => alert !== change.alert && alert.outage === change.alert.outage && wasAnnounced(alert)))
       change.alert = { ...change.alert, state: 'rest' }
-  const continues = ({ state, outage, code }: AlertRecord) =>
-    state === 'over' && code !== 'open_items' && changes.some((one) => one.alert.outage === outage && isUnannouncedOutage(one))
+  const othersOf = (alert: AlertRecord) => changes.flatMap((one) => (one.alert === alert ? [] : one.alert))
+  for (const change of changes) change.alert = withItemRecovery(change.alert, othersOf(change.alert))
+  function continues(alert: AlertRecord): boolean {
+    if (alert.state !== 'over') return false
+    if (alert.code === 'open_items') return isReplacedCause(alert, othersOf(alert))
+    return changes.some((one) => one.alert.outage === alert.outage && isUnannouncedOutage(one))
+  }
   return changes.map(({ alert, known, finding }) => ({
     alert,
     known,
@@ -75,7 +81,10 @@ function advanceCause(change: Change, finding: Finding, symptoms: Change[], all:
   const wasOnlyAlert = over.length > 0 && over.every((one) => (one.alert.toldMs ?? 0) < one.alert.sinceMs)
   // A cause can return while its recovery still waits for the next run. Runs and feeds only seem to return, when their market reopens.
   const hasReturned = known?.state === 'over' && nowMs - known.nextMs > AFTERMATH_MS && alert.subject !== '' && !finding.runId
-  if (hasReturned) return { ...own, state: 'new', sinceMs: nowMs, nextMs: (alert.toldMs ?? 0) + ALERT_COOLDOWN_MS }
+  const cooledMs = (alert.toldMs ?? 0) + ALERT_COOLDOWN_MS
+  // Items may change their cause again before a delayed alert is due, which would lose the recovery that their owner still waits for.
+  const staysTold = alert.code === 'open_items' && nowMs < cooledMs
+  if (hasReturned && !staysTold) return { ...own, state: 'new', sinceMs: nowMs, nextMs: cooledMs }
   if (known?.state === 'rest' && known.outage && known.outage !== finding.card) own.nextMs = nowMs
   if (alert.state === 'told') return (isOutage(finding) || wasOnlyAlert) && alert.outage ? alert : own
   if (wasSymptom(change) && !isOutage(finding)) return { ...own, nextMs: Math.max(alert.nextMs, nowMs + AFTERMATH_MS) }

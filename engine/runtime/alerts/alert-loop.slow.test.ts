@@ -490,6 +490,37 @@ test('open items raise an alert of their own at once, which lasts through later 
   ])
 })
 
+test('a new cause alerts at once behind more items than are counted, also if its items are payments', async () => {
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query('delete from notice')
+  const scanner = createAlertScanner(deps)
+  const poll = async () => (await scanner.isQuickScanDue()) && scanner.quickScan().then(() => true)
+  const runId = await end('settled')
+  await client.query(
+    `insert into open_item (run_id, slot, deployment_id, run_number, kind, cause, reason, remedy, opened_ms)
+      select $1, slot, $2, 1, 'call', 'delivery_reverted', 'the call reverted', '', $3 from generate_series(0, 1200) slot`,
+    [runId, id, nowMs],
+  )
+  expect([await poll(), await poll()]).toEqual([true, false])
+
+  await client.query(
+    `insert into payment (deployment_id, chain, safe, job, key, variant, state, cause, description, reason, remedy, is_polled, item_run_id,
+        item_run_number, item_slot, opened_ms, reported_by, created_ms)
+      select $2, '', '', '', n, '', 'held', 'row_dropped', '', 'row ' || n || ' has left', '', true, $1, 1, 600000 + n, $3, '{}', $3
+      from generate_series(1, 5) n`,
+    [runId, id, nowMs],
+  )
+  expect([await poll(), await poll()]).toEqual([true, false])
+  nowMs += MINUTE
+  await client.query('delete from payment')
+  expect([await poll(), await poll()]).toEqual([true, false])
+  expect(messages().map((message) => message.split('\n')[1])).toEqual([
+    expect.stringContaining('1,000 or more items are open. This work waits for you. Run 1: The call reverted.'),
+    expect.stringContaining('5 items are open for this cause, and 1,000 or more in all. This work waits for you. Run 1: Row 1 has left.'),
+    'The items with the cause row_dropped are gone. Other items are still open.',
+  ])
+})
+
 test('a queued run is late after five minutes and alerts with its reason a minute later, and its wait does not make it stuck', async () => {
   await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
   await client.query('delete from notice')

@@ -121,9 +121,8 @@ export async function assessDeployments(
     const failing = clock.monotonicMs() < explainUntilMs ? details.failing : null
     const explained = await explainFailedRuns(deps, one.activity, failing).catch(() => undefined)
     const names = await loadBrickNames(deps, one.activity.id, one.activity.version)
-    const named = <Part extends { reason: string }>(part: Part | null) =>
-      part && { ...part, reason: withBrickNames(part.reason, names, names) }
-    const reasons = { firstOpenItem: named(details.firstOpenItem), failingFeeds: named(details.failingFeeds) }
+    const named = <Part extends { reason: string }>(part: Part) => ({ ...part, reason: withBrickNames(part.reason, names, names) })
+    const reasons = { firstOpenItems: details.firstOpenItems.map(named), failingFeeds: details.failingFeeds && named(details.failingFeeds) }
     one.health = healthOf(
       { ...one.facts, details: { ...details, ...reasons, explained, delayedRuns: runs.flatMap((run) => run ?? []) } },
       nowMs,

@@ -4,6 +4,7 @@ import type { Finding } from '@/app/_schemas'
 import { CAUSE_NAMES, CAUSES, type Cause } from '@/engine/core'
 import { deploymentWith, foldedCardsOf, render, runWith } from '../deployment.fixture'
 import { FindingCards } from './finding-cards'
+import { groupFindings } from './group-findings'
 
 const runId = runWith(3, 'refused').id
 const chain = 'eip155:1'
@@ -44,6 +45,11 @@ test('a card has the colour of its worst finding, and the headline of its cause'
   expect(foldedCardsOf(html)).toEqual([expect.stringMatching(/^It has source_gone/)])
   expect(html).toContain('bg-bad-soft')
   expect(show([cause])).toContain('bg-warn-soft')
+})
+
+test('all causes of open items share one card', () => {
+  const items = [findingOf('open_items', { card: 'a', fix: FIXES.key }), findingOf('open_items', { card: 'b' })]
+  expect(groupFindings([findingOf('safe_short_of_funds'), ...items])).toMatchObject([{ others: items }])
 })
 
 test('30 held values share a card, but two chains do not', () => {

@@ -20,14 +20,22 @@ export function FindingCards(props: Omit<ActionContext, 'isAdmin'>) {
   ))
 }
 
-function FindingCard({ first, others, symptoms, context }: FindingGroup & { context: ActionContext }) {
-  const all = [first, ...others, ...symptoms]
-  const { headline, harm, remedy, detail, runId, fix, sinceMs } = first
+/** The alerts of releases up to 0.5.0 link to this fragment. */
+const OPEN_ITEMS_ANCHOR = 'finding-open-items'
+
+function FindingCard({ context, ...group }: FindingGroup & { context: ActionContext }) {
+  const { first, symptoms } = group
+  const all = [first, ...group.others, ...symptoms]
+  const { harm, remedy, detail, runId, fix, sinceMs } = first
+  const others = isOfOpenItems(first) ? [] : group.others
+  const itemCauses = all.filter(({ cause }) => cause === 'open_items')
+  const hasSeveralCauses = itemCauses.length > 1
+  const headline = hasSeveralCauses && first.cause === 'open_items' ? texts.itemCauses.headline(itemCauses.length) : first.headline
   const { role, consumer } = context.deployment
   const isSettings = first.cause === 'settings_lost'
   const { button, step = remedy } = actionOf(first, context) ?? {}
   const card: NoticeProps = {
-    anchors: all.map((finding) => finding.card),
+    anchors: [...all.map((finding) => finding.card), ...(isOfOpenItems(first) ? [OPEN_ITEMS_ANCHOR] : [])],
     tone: all.some(({ level }) => level === 'failing') ? 'bad' : all.every(({ level }) => level === 'advice') ? 'neutral' : 'warn',
     headline,
     text: [others.length > 0 && texts.more(others.length), harm, step].filter(Boolean).join(' '),
@@ -58,6 +66,7 @@ function FindingCard({ first, others, symptoms, context }: FindingGroup & { cont
       </p>
     ),
     others.length > 0 && <Related key="others" title={texts.others} findings={others} context={context} />,
+    hasSeveralCauses && <Related key="causes" title={texts.itemCauses.title} findings={itemCauses} context={context} />,
     symptoms.length > 0 && <Related key="symptoms" title={texts.symptoms} findings={symptoms} context={context} />,
   ].filter(Boolean)
   const whole = { ...card, action: button, children: folded.length > 0 && folded }

@@ -6,6 +6,7 @@ export const findingTexts = {
   testSafe: 'One click funds it with test money, and grants the job.',
   others: 'Also affected',
   symptoms: 'As a result',
+  itemCauses: { title: 'Causes', headline: (count: number) => `Accepted work was not carried out, for ${count} different causes.` },
   actions: {
     admin: 'Open Admin',
     budget: 'Raise budget',

@@ -4,7 +4,6 @@ import type { RecipientProgress } from '../../../../bricks/kit'
 import type { Notice } from '../../../../prisma/client/client'
 import type { Incident, OpenIncident } from '../../../interfaces'
 import type { HealthDetails } from '../../../protocol/health/facts'
-import { SETTINGS_LOST } from '../../../protocol/health/open-items'
 import type { SourceStep } from '../../../protocol/health/sources/source-plan'
 import type { RunDigest } from '../../../protocol/health/sources/source-results'
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
@@ -13,6 +12,7 @@ import { hex, recipientProgressSchema } from '../column-schemas'
 import { type CommitteeMember, readCommitteeMembers } from '../queries/committee-members'
 import { createForkGasStore, type ForkGasStore } from '../queries/fork-gas'
 import { loadRunDigest } from '../queries/observation-digests'
+import { FIRST_OPEN_ITEMS } from '../queries/open-item-causes'
 import { recordIncidents } from '../queries/record-incidents'
 import { createSourceCheckStore, type SourceCheckStore } from '../queries/source-checks'
 import { toHex } from '../rows'
@@ -111,7 +111,7 @@ const watchedSchema = z.array(
     triggerError: z.object({ message: z.string(), remedy: z.string() }).nullable(),
     retrying: z.object({ detail: z.string(), remedy: z.string() }).nullable(),
     queueReason: z.string(),
-    firstOpenItem: z.object({ runNumber: z.int(), reason: z.string() }).nullable(),
+    firstOpenItems: z.array(z.object({ cause: z.string(), runNumber: z.int(), reason: z.string() })),
     lastRun: z.object({ id: hex, reason: z.string() }).nullable(),
     failing: z
       .object({ runs: z.int(), code: z.string(), reason: z.string(), remedy: z.string(), failedMs: z.int().nullable(), lastRunId: hex })
@@ -156,9 +156,7 @@ export function createAlertStore(db: Database): AlertStore {
               from failing_feeds where deployment_id = d.id) f) as "failingFeeds",
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
-            (select jsonb_build_object('runNumber', run_number, 'reason', reason) from current_open_item
-              where deployment_id = d.id and key is distinct from ${SETTINGS_LOST}
-              order by run_number, slot limit 1) as "firstOpenItem",
+            ${FIRST_OPEN_ITEMS} as "firstOpenItems",
             (select jsonb_build_object('id', id, 'reason', reason) from run where deployment_id = d.id and ended_ms is not null
               order by created_ms desc limit 1) as "lastRun"
           from deployment d

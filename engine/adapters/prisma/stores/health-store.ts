@@ -5,7 +5,7 @@ import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
 import { type Problem, problemSchema } from '../../../protocol/health/findings/finding'
 import type { IdleRun } from '../../../protocol/health/idle-writes'
-import { MAX_COUNTED, MESSAGES_LOST, SETTINGS_LOST } from '../../../protocol/health/open-items'
+import { MAX_COUNTED, MESSAGES_LOST } from '../../../protocol/health/open-items'
 import { lostSourceSchema } from '../../../protocol/health/sources/lost-sources'
 import { THROTTLING_CODES, UNVERIFIED_KEY_SUFFIX } from '../../../protocol/health/throttling'
 import type { RunEventData } from '../../../protocol/record/events'
@@ -13,6 +13,7 @@ import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { feedStreaksSchema, hex } from '../column-schemas'
 import { findIdleRuns } from '../queries/idle-runs'
+import { OPEN_ITEM_COUNTS } from '../queries/open-item-causes'
 import { recordHeartbeat, uptimeStatements } from '../queries/record-uptime'
 import { LAST_READ, MISSING_WRITES } from '../queries/run-outcomes'
 
@@ -122,7 +123,7 @@ const activitySchema = z.array(
     openRuns: z.array(
       z.object({ runId: hex, createdMs: time, phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time }),
     ),
-    openItems: outstandingSchema,
+    openItems: z.array(z.object({ cause: z.string(), count: z.int(), oldestMs: time })),
     repeatFromMs: time.nullable(),
     // An older release ignores the problems of a newer one during a rolling upgrade.
     checked: z.array(z.unknown()).transform((all) => all.flatMap((one) => problemSchema.safeParse(one).data ?? [])),
@@ -192,9 +193,7 @@ const OUTSTANDING = Prisma.sql`(select jsonb_build_object('count', count(*), 'ol
   (select jsonb_build_object('count', count(*), 'untilMs', min(until_ms), 'queuedMs', min(queued_ms)) from (
     select until_ms, queued_ms from sighting where deployment_id = d.id and input is not null
     order by position, key limit ${MAX_COUNTED}) counted having count(*) > 0) as "queuedSightings",
-  (select jsonb_build_object('count', count(*), 'oldestMs', min(opened_ms)) from (
-    select opened_ms from current_open_item where deployment_id = d.id and key is distinct from ${SETTINGS_LOST}
-    order by run_number, slot limit ${MAX_COUNTED}) counted having count(*) > 0) as "openItems",
+  ${OPEN_ITEM_COUNTS} as "openItems",
   (select min(r.due_ms)::float8 from open_item o join run r on r.id = o.run_id
     where o.deployment_id = d.id and o.closed_ms is null and o.key = ${MESSAGES_LOST}) as "repeatFromMs"`
 

@@ -1,9 +1,10 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import { FENCE_KEY, OPEN_ITEMS_SUBJECT, SETTINGS_LOST } from '../../../protocol/health/open-items'
+import { FENCE_KEY } from '../../../protocol/health/open-items'
 import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
+import { CHANGED_CAUSES } from '../queries/open-item-causes'
 
 /** One open item, or all that a list has shown: the `total` items that opened until `openedUntilMs`. */
 export type OpenItemSelection = { runId: string; slot: number; resume?: true | undefined } | { openedUntilMs: number; total: number }
@@ -14,7 +15,7 @@ export interface OpenItemStore {
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
   /** Closes the items with these keys that runs before this one have opened. */
   supersedeOpenItems(run: { deploymentId: Hex; number: number }, keys: readonly string[], atMs: number): Promise<void>
-  /** Returns the running deployments that have got their first open item, or lost their last, since their incidents were recorded. */
+  /** Returns the running deployments in which a cause has got its first open item, or lost its last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
   /** Returns the open items with this key that any of `deployments` has. */
   openItemsWithKey(deployments: readonly Hex[], key: string): Promise<{ id: Hex; run: Hex; slot: number }[]>
@@ -68,17 +69,7 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
     )
   },
   async changedOpenItems() {
-    const isWork = Prisma.sql`key is distinct from ${SETTINGS_LOST}`
-    // The recursion is a loose index scan: it reads one entry for each deployment, however many items that has.
-    const rows = await db.$queryRaw`with recursive affected(deployment_id) as (
-          select min(deployment_id) from current_open_item where ${isWork}
-          union all
-          select (select min(deployment_id) from current_open_item where ${isWork} and deployment_id > affected.deployment_id)
-          from affected where deployment_id is not null)
-        select d.id from affected full join (
-          select deployment_id from incident where ended_ms is null and subject = ${OPEN_ITEMS_SUBJECT}) recorded using (deployment_id)
-        join deployment d on d.id = deployment_id and d.status = 'running'
-        where affected.deployment_id is null or recorded.deployment_id is null`
+    const rows = await db.$queryRaw(CHANGED_CAUSES)
     return idsSchema.parse(rows).map(({ id }) => id)
   },
 })

@@ -18,6 +18,8 @@ const [failing, late, degraded, advice] = [specOf('failing'), specOf('late'), sp
 const afterMinutes = (minutes: number, recovery: string, code?: string) => ({ afterMs: minutes * 60_000, recovery, code })
 const atOnce = (recovery: string, code?: string) => afterMinutes(0, recovery, code)
 
+/** The recovery of the last cause of open items. */
+export const NO_OPEN_ITEMS = 'No item is open any more.'
 const NO_WRITES = 'Nothing is written to that chain.'
 const NO_WORK = 'Nothing is written or sent.'
 const OLD_VALUE = 'Consumers keep reading the old value.'
@@ -66,9 +68,9 @@ export const CAUSES = {
     'It is held, so consumers read the old value.',
     'Check the source. If it is right, release the value.',
   ),
-  safe_short_of_funds: failing(atOnce('No payment waits for funds any more.', 'open_items'), 'Payments wait for it.', 'Fund the Safe.'),
+  safe_short_of_funds: failing(atOnce(NO_OPEN_ITEMS, 'open_items'), 'Payments wait for it.', 'Fund the Safe.'),
   // Open items come last, because they can stay for days.
-  open_items: failing(atOnce('No item is open any more.'), 'This work waits for you.', 'Fix the cause, then retry or dismiss.'),
+  open_items: failing(atOnce(NO_OPEN_ITEMS), 'This work waits for you.', 'Fix the cause, then retry or dismiss.'),
 
   write_late: late(afterMinutes(1, 'No write is overdue any more.'), 'Contracts do not have it yet.', OPEN_RUN),
   run_overdue: late(runLate, WORK_WAITS, 'Ask an admin to check the engine’s load and its log.'),

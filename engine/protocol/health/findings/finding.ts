@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { OPEN_ITEMS_PREFIX } from '../open-items'
 import { CAUSE_NAMES, type Level } from './causes'
 
 /** What a finding’s button needs, if its cause, chain and run do not say it. */
@@ -14,6 +15,8 @@ export const fixSchema = z.discriminatedUnion('kind', [
 /** Something that is wrong with a deployment, before it is ranked. */
 export const problemSchema = z.object({
   cause: z.enum(CAUSE_NAMES),
+  /** For `open_items`: the code that its items share. */
+  itemCause: z.string().optional(),
   /** The key of its alert. If a release changed it, the upgrade would announce a recovery and a new alert. */
   subject: z.string(),
   /** One sentence. It is the only public text, so it never names a source or quotes a response, a contract or a node. */
@@ -65,8 +68,11 @@ export const chainSubjectOf = (kind: string, chain?: string): string => `(chain)
 /** Returns a subject for a problem of the whole deployment that must not share the alert of failed and late runs, whose subject is empty. */
 export const deploymentSubjectOf = (cause: string): string => `(deployment) ${cause}`
 
-/** Returns a subject as the API shows it, which is empty for every problem of the whole deployment. */
-export const publicSubjectOf = (subject: string): string => (subject.startsWith(deploymentSubjectOf('')) ? '' : subject)
+/** Returns a subject as the API shows it: empty for every problem of the whole deployment, and the same for all open items. */
+export function publicSubjectOf(subject: string): string {
+  if (subject.startsWith(OPEN_ITEMS_PREFIX)) return OPEN_ITEMS_PREFIX
+  return subject.startsWith(deploymentSubjectOf('')) ? '' : subject
+}
 
 /** Returns the URL fragment of a subject’s card. Letters outside ASCII become hex digits, so that such names stay apart. */
 export const cardOf = (subject: string): string =>

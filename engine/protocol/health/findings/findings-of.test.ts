@@ -40,7 +40,7 @@ const held = { node: 'limit', name: 'ETH', value: '90', reference: '50', sinceMs
 const unfinished = {
   failures,
   heldValues: [held],
-  openItems: { count: 1, oldestMs: ago(90) },
+  openItems: [{ cause: 'delivery_reverted', count: 1, oldestMs: ago(90) }],
   isEngineUp: false,
   ...checked('relayer_low'),
 }
@@ -150,7 +150,8 @@ test.each([
 
 test('open items offer the fix of failed runs only if they began together', () => {
   const fix = { kind: 'test_safe' }
-  const fixOf = (oldestMs: number) => found({ failures, details: { explained: { fix } }, openItems: { count: 1, oldestMs } })[1].fix
+  const fixOf = (oldestMs: number) =>
+    found({ failures, details: { explained: { fix }, firstOpenItems: [] }, openItems: [{ cause: 'unknown', count: 1, oldestMs }] })[1].fix
   expect([ago(8), ago(90)].map(fixOf)).toEqual([fix, undefined])
 })
 

@@ -1,14 +1,15 @@
 import { formatDuration } from '../../../../bricks/kit'
-import { describeLostMessages } from '../../deploy/after-recovery'
 import { formatMinute } from '../../deploy/format-time'
 import { BRICK_ID } from '../../evaluate/brick-titles'
 import { isTolerated } from '../deadlines'
 import type { HealthFacts } from '../facts'
 import { describeFailingFeeds } from '../failing-feeds'
 import { type Delay, STUCK_MESSAGES } from '../find-delays'
-import { describeOpenItems, formatCapped, OPEN_ITEMS_SUBJECT } from '../open-items'
+import { formatCapped } from '../open-items'
+import { asSentence } from './as-sentence'
 import { deploymentSubjectOf, type Problem } from './finding'
-import { beganTogether, isAfterStreak } from './symptoms'
+import { openItemProblems } from './open-item-problems'
+import { isAfterStreak } from './symptoms'
 
 /** The number of consecutive failed runs that raise an alert at once, unless the owner chooses another number. */
 export const MIN_FAILING = 5
@@ -25,7 +26,6 @@ export const feedSubjectOf = (node: string): string => `(feed) ${node}`
 export const holdRemedy = (deploymentId: string): string =>
   `Check the source. If it is right, choose “Release” on the deployment’s page, or run: phat deployments release ${deploymentId} --key-file KEY`
 
-const asSentence = (text = ''): string => text.charAt(0).toUpperCase() + text.slice(1).replace(/[^.!?]$/, '$&.')
 const rounded = (value: string): string => Number(value).toLocaleString('en-US', { maximumSignificantDigits: 7 })
 const formatMinutes = (ms: number): string => formatDuration(ms < 60_000 ? ms : Math.round(ms / 60_000) * 60_000)
 
@@ -35,7 +35,7 @@ const alertMsOfStreak = ({ details }: HealthFacts, runs: number, latestMs = NEVE
 
 /** Finds failed runs, held values and open items. A pause does not end them. */
 export function* unfinishedWork(facts: HealthFacts, nowMs: number): Iterable<Problem> {
-  const { failures, openItems, repeatFromMs, details, status } = facts
+  const { failures, details, status } = facts
   if (failures && status !== 'closed') {
     const { runs, sinceMs } = failures
     const { code, reason, remedy, failedMs, lastRunId: runId } = details?.failing ?? {}
@@ -72,19 +72,7 @@ export function* unfinishedWork(facts: HealthFacts, nowMs: number): Iterable<Pro
       recovery: `“${name}” is no longer held. No action is needed.`,
     }
   }
-  if (!openItems) return
-  const [headline, first] = [describeOpenItems(openItems.count), details?.firstOpenItem]
-  const why = beganTogether(failures?.sinceMs, openItems.oldestMs) ? details?.explained : undefined
-  yield {
-    cause: 'open_items',
-    subject: OPEN_ITEMS_SUBJECT,
-    sinceMs: openItems.oldestMs,
-    headline,
-    harm: why?.headline,
-    fix: why?.fix,
-    message: repeatFromMs ? `${headline} ${describeLostMessages(repeatFromMs)}` : headline,
-    detail: first ? `Run ${first.runNumber}: ${asSentence(first.reason)}` : undefined,
-  }
+  yield* openItemProblems(facts)
 }
 
 export const failingFeedsOf = (facts: HealthFacts, nowMs: number) =>

@@ -1,5 +1,7 @@
 import type { Hex } from 'viem'
 import type { Problem } from '../../../protocol/health/findings/finding'
+import { openItemsSubjectOf } from '../../../protocol/health/open-items'
+import { SHORT_OF_FUNDS } from '../../../protocol/payments/funding'
 import { readShortfalls, type SafeShortfall } from '../../runs/safe/read-shortfall'
 import type { Check, HealthDeps } from './check'
 
@@ -27,7 +29,7 @@ async function checkFunds(deps: HealthDeps, id: Hex, previous: readonly Problem[
     {
       cause: 'safe_short_of_funds',
       // The items that wait for funds have this subject too, so they share one alert. It ends when they are paid, and not at the top-up.
-      subject: '(open items) safe_short_of_funds',
+      subject: openItemsSubjectOf(SHORT_OF_FUNDS),
       message: 'A Safe holds too little for its payments.',
       headline: short.length === 1 ? `The Safe needs ${first.amount} more.` : `${short.length} Safes need more funds.`,
       remedy: short.map(describeStep).join(' '),

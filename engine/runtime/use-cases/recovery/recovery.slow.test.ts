@@ -188,7 +188,7 @@ test('a transferred deployment opens a chain with its first installation’s id 
   expect([await items(first), await items(next)]).toEqual([[], ['settings_lost']])
   expect(await scan('full', 8)).toEqual(['This recovered deployment has no alert channel and no gas budget.'])
   // No work is lost, so the deployment is not failing, and the alert about open items is left for a real one.
-  expect([(await store.deploymentActivity([id]))[0].openItems, await store.changedOpenItems()]).toEqual([null, []])
+  expect([(await store.deploymentActivity([id]))[0].openItems, await store.changedOpenItems()]).toEqual([[], []])
   await next.installation.engine.putDestination(owner.key, null, { channel: 'webhook', url: base.installation.source.origin })
   expect(await scan()).toEqual(['This recovered deployment has no gas budget.'])
   await store.saveGasBudget({ chain: 'eip155:31337', kind: 'all', subject: '', weiPerDay: 1n }, 0)
