@@ -1,16 +1,18 @@
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { retryKey } from '../../protocol/attest/retry'
 import { REREADINGS } from '../../protocol/deploy/features'
 import { graphOf } from '../../workflow/compile/safe-calls.fixture'
+import { openModelDatabase } from '../chaos/model/database.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
+import { reconcileCalls } from '../recovery/calls/recall-loop'
 import { skippedRun } from '../runs/new-run'
 import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
 import { openSafe } from '../testing/safe.fixture'
 
 const payments = await openPayments()
 afterAll(() => payments.close())
-const { deps, installation } = payments.coordinator
+const { deps, installation, clock } = payments.coordinator
 const row = (id: string, payee: number, amount: string) => ({ id, to: payeeOf(payee), amount })
 const OLD_LIST = [row('A-1', 1, '100'), row('A-2', 2, '410'), row('A-3', 3, '90')]
 const NEW_LIST = [row('A-1', 1, '100'), row('A-2', 4, '41')]
@@ -41,6 +43,7 @@ test.each([
   expect(await job.openItems()).toHaveLength(1)
   const { run } = await job.finish(retry.run)
   expect([run.status, (await deps.store.run(run.id)).kind, await job.paid()]).toEqual(['settled', 'manual', [100, 0, 0, 41]])
+  expect((await job.openItems()).filter(({ can_retry }) => can_retry)).toEqual([])
   const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
   expect(evidence.features).toContain(REREADINGS.name)
   expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
@@ -131,3 +134,30 @@ test('a list that a form’s run has fetched is not signed again, and the advice
     remedy: expect.stringContaining('round: "January"'),
   })
 })
+
+test('a list that nodes return after a restore is read again', async () => {
+  const database = await openModelDatabase(
+    installation.engine.settings.databaseUrl,
+    OPERATORS.map(({ address }) => address),
+  )
+  onTestFinished(() => database.close())
+  const safe = await openSafe(payments.url)
+  const job = await payments.deploy(safe, listGraph(safe))
+  const [fromMs, backup] = [clock.nowMs(), await database.backUp()]
+  const lost = await job.start(OLD_LIST)
+  await job.until(lost, ({ run }) => run.status === 'settling' || run.endedMs !== null)
+  await payments.expire()
+  const restored = await payments.restart(async () => {
+    const gap = { fromMs, toMs: clock.nowMs(), terms: backup.terms }
+    await database.restore(backup, gap)
+    return gap
+  })
+  const again = await payments.deploy(safe, listGraph(safe), OPERATORS, job.queue.id)
+  await reconcileCalls(restored)
+  await again.setUp()
+  const report = { run: lost, slot: 0 }
+  expect((await installation.engine.readStoredCalls(job.queue.id, report)).calls).toHaveLength(OLD_LIST.length)
+  payments.setSource(NEW_LIST)
+  await again.finish((await again.queue.retry(lost, 0)).run)
+  expect(await Promise.all([2, 3, 4].map((id) => safe.tokensOf(payeeOf(id))))).toEqual([0n, 0n, 41_000_000n])
+}, 300_000)

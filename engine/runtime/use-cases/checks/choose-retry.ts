@@ -41,10 +41,12 @@ export async function chooseRetry(
   const { run, slot } = origin
   const old = await loadVersion(deps, id, run.version)
   const job = await findJob(deps, old, { run: run.id, slot })
-  const polled = job && isStartedByTime(deps, old) && polledPaymentOfJob(deps, old, job)
+  // A recovered run has no kind that says what started it, but its version’s trigger does.
+  const { delivery, watch, form } = triggerOf(old.bundle.content, deps.catalogue) ?? {}
+  const polled = job && !delivery && !watch && polledPaymentOfJob(deps, old, job)
   if (!polled) return SIGN_STORED
   // A source of single payments moves on to other ids, and then only the report knows this one. A reading with its id closes the item.
-  if (polled === 'payment' && (run.kind === 'form' || (await wasReadSince(deps, run)))) return SIGN_STORED
+  if (polled === 'payment' && (form || (await wasReadSince(deps, run)))) return SIGN_STORED
 
   const newest = await loadVersion(deps, id, version)
   const trigger = triggerOf(newest.bundle.content, deps.catalogue, id)
@@ -78,12 +80,6 @@ async function findJob({ store, catalogue }: Deps, version: LoadedVersion, repor
 function polledPaymentOfJob({ catalogue }: Deps, { bundle: { content } }: LoadedVersion, job: string) {
   const write = content.settlements.find(({ account }) => account && jobKeyOf(account) === job)
   return write && polledPaymentOf(content, catalogue, write.node)
-}
-
-/** Whether a schedule or the owner started a run. A recovered run has no kind that says so, but its version’s trigger does. */
-function isStartedByTime({ catalogue }: Deps, { bundle }: LoadedVersion): boolean {
-  const trigger = triggerOf(bundle.content, catalogue)
-  return !trigger?.delivery && !trigger?.watch
 }
 
 /** Whether a later run has agreed on what the sources show, and has got far enough to replace an item with the same id. */
