@@ -183,3 +183,13 @@ test('the API hides a deployment’s subjects, and names outside ASCII get diffe
   expect(['', '(feed) eth'].map(cardOf)).toEqual(['finding-runs', 'finding-feed-eth'])
   expect(cardOf('金')).not.toBe(cardOf('銀'))
 })
+
+test('a short Safe leads the card of the items that wait for it, and the released problem still names the open items', () => {
+  const short = { cause: 'safe_short_of_funds', subject: '(open items) safe_short_of_funds', message: 'A Safe is short.' }
+  const { findings, problem } = health({ checked: [short], openItems: [{ cause: 'safe_short_of_funds', count: 5, oldestMs: ago(9) }] })
+  expect(findings).toMatchObject([
+    { cause: 'safe_short_of_funds', isSymptom: false },
+    { cause: 'open_items', isSymptom: true, card: findings[0].card },
+  ])
+  expect(problem).toMatchObject({ cause: 'open_items', sinceMs: ago(9) })
+})
