@@ -127,6 +127,7 @@ export { type Exchange, type Observation, type ObservationBody, observationSchem
 export { hashOf, observationHash, runIdOf, verifyObservation } from './protocol/observe/witness'
 export { type OffenceFile, offenceSchema } from './protocol/offences/offence-file'
 export { type Strike, strikeSchema } from './protocol/offences/strike'
+export { type JobRounds, jobRoundsSchema, type RoundReading } from './protocol/payments/round-review'
 export { formatStatementTime, periodOf, STATE_NAMES, statementFilterSchema, statementStateSchema } from './protocol/payments/statement'
 export { STATEMENT_CSV_HEADER, writeStatementLines } from './protocol/payments/statement-csv'
 export { findStatementGaps, isIncomplete, statementGapSchema } from './protocol/payments/statement-gaps'

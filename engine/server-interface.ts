@@ -17,6 +17,7 @@ import type { DeploymentHealth } from './protocol/health/health-of'
 import type { Recoverability } from './protocol/health/recoverability'
 import type { Safeguards } from './protocol/health/safeguards'
 import type { OffenceFile } from './protocol/offences/offence-file'
+import type { JobRounds } from './protocol/payments/round-review'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
 import type { WriteProgress } from './protocol/record/write-progress'
@@ -46,6 +47,7 @@ import type { RecoveryCases } from './runtime/use-cases/recovery/recovery-cases'
 import type { ReleasePlan } from './runtime/use-cases/releases/plan-release'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
 import type { RetentionCases } from './runtime/use-cases/retention-settings'
+import type { RoundsRequest } from './runtime/use-cases/review-rounds'
 import type { SecretCases } from './runtime/use-cases/secrets'
 import type { StoredCalls } from './runtime/use-cases/stored-calls'
 import type { HealthView } from './runtime/use-cases/views/view-health'
@@ -130,6 +132,8 @@ export interface Engine
   previewNextCalls(request: PreviewRequest): Promise<string[]>
   /** Returns what each Safe lacks in which a deployment’s open items wait for funds. */
   shortfalls(id: Hex): Promise<SafeShortfall[]>
+  /** Lists the earlier rounds of a deployment’s pay lists, and dry-runs the round that a Form’s values name. */
+  reviewRounds(request: RoundsRequest): Promise<JobRounds[]>
   /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */
   dismissOpenItems(owner: Hex, id: Hex, selection: OpenItemSelection): Promise<number>
   /** Returns what a `release` act needs. @throws {Fault} `operators_not_ready` if the nodes are too old for one. */

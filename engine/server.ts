@@ -74,6 +74,7 @@ import { planRelease } from './runtime/use-cases/releases/plan-release'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
+import { reviewRounds } from './runtime/use-cases/review-rounds'
 import { secretCases } from './runtime/use-cases/secrets'
 import { readStoredCalls } from './runtime/use-cases/stored-calls'
 import { createRunEventListener, streamEvents } from './runtime/use-cases/stream-events'
@@ -204,6 +205,7 @@ export function openEngine(settings: EngineSettings, { clock = systemClock, run,
     planRelease: (id) => planRelease(cases, id),
     previewNextCalls: (request) => previewNextCalls(withVault, request),
     shortfalls: (id) => readShortfalls(cases, id),
+    reviewRounds: (request) => reviewRounds(withVault, request),
     dismissOpenItems: (owner, id, selection) => dismissOpenItems(withVault, owner, id, selection),
     pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),

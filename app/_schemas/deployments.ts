@@ -264,6 +264,10 @@ export const deploymentListSchema = z.object({
 export const deploymentSchema = deploymentSummarySchema.extend({
   role: yourRole,
   instance: z.string(),
+  roundFields: z
+    .array(z.string())
+    .optional()
+    .meta({ description: 'The fields of its `form` that name the round of a pay list. `reviewRounds` shows what such a run would pay.' }),
   currentValues: z
     .record(z.string(), z.string())
     .optional()

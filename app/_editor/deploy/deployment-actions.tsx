@@ -29,6 +29,7 @@ type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'r
 type ActFields = { catchUp?: true; values?: TypedValue[] }
 
 const ValuesDialog = lazyComponent(async () => (await import('./actions/values-dialog')).ValuesDialog, { rare: true })
+const RoundsDialog = lazyComponent(async () => (await import('./rounds/rounds-dialog')).RoundsDialog, { rare: true })
 const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-owner')).NewOwnerHint, { rare: true })
 const ResumeDialog = lazyComponent(async () => (await import('./actions/resume-dialog')).ResumeDialog, { rare: true })
 
@@ -137,7 +138,15 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
         {(deployment.consumer || deployment.hasChecklist) && <ConsumerEffect of="stop" />}
         <RevokeReminder />
       </Dialog>
-      {confirming === 'run' && form && (
+      {confirming === 'run' && deployment.roundFields && (
+        <RoundsDialog
+          deployment={deployment}
+          unsent={unsentValues}
+          onClose={() => setConfirming(undefined)}
+          onConfirm={(values) => perform('run', { values })}
+        />
+      )}
+      {confirming === 'run' && form && !deployment.roundFields && (
         <ValuesDialog
           fields={form}
           current={deployment.currentValues}

@@ -19,6 +19,7 @@ import { proposalRoutes } from './proposal-routes'
 import { publishingRoutes } from './publishing-routes'
 import { rehearsalRoutes } from './rehearsal-routes'
 import { releaseRoutes } from './release-routes'
+import { roundRoutes } from './round-routes'
 import { runRoutes, runStreams } from './run-routes'
 import { safeguardRoutes } from './safeguard-routes'
 import { sampleRoutes } from './sample-routes'
@@ -39,6 +40,7 @@ export const routes = {
   ...proposalRoutes,
   ...openItemRoutes,
   ...paymentRoutes,
+  ...roundRoutes,
   ...checklistRoutes,
   ...rehearsalRoutes,
   ...runRoutes,

@@ -13,7 +13,7 @@ import {
   secretNeeds,
   signedActSchema,
 } from '@/engine/core'
-import { isRegistering } from '@/engine/server'
+import { isRegistering, listFormRounds } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { installation, isEmbeddedChain } from '../installation'
@@ -85,6 +85,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
   const nodeSecrets = secretNeeds(content, catalogue, 'nodes').filter(({ name }) => !terms.sealed?.some((seal) => seal.name === name))
   const versionAgeMs = live.nowMs - Math.max(...versions.map(({ createdMs }) => createdMs))
   const lastFailure = (await findFailing(db, [id], 1)).get(id)
+  const roundFields = summary.form ? [...new Set(listFormRounds(content, catalogue).map(({ field }) => field))] : []
   return {
     ...summary,
     instance,
@@ -112,6 +113,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
       ahead: workflow.deletedMs === null && (await findWithUndeployedChanges(db, [id])).has(id),
       deleted: workflow.deletedMs !== null,
     },
+    ...(roundFields.length > 0 && { roundFields }),
     currentValues: summary.form && (await findCurrentValues(db, id, summary.form, content, [...targets, ...substrateTargets])),
     hook: hookOf(content, id),
     watch: await viewWatch(db, summary),

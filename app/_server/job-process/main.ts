@@ -6,6 +6,7 @@ import { performDryRun, performFindPast, performMaskReply, performTryBrick } fro
 import { performHeldCalls } from '../dry-runs/held-calls-job'
 import { performNewPayments } from '../dry-runs/new-payments-job'
 import { performProbeAddress } from '../dry-runs/probe-address-job'
+import { performRounds } from '../dry-runs/rounds-job'
 import { closeInstallation, installation } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
 import { performRehearsal } from '../rehearsals/rehearsal-job'
@@ -29,6 +30,9 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
     case 'newPayments':
       await loadChains()
       return asReply(await performNewPayments(job, http))
+    case 'rounds':
+      await loadChains()
+      return asReply(await performRounds(job, http))
     case 'findPast':
       return asReply(await performFindPast(job, http))
     case 'probeAddress':

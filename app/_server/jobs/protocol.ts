@@ -9,6 +9,7 @@ export type Job =
   | { name: 'dryRun'; body: Call<'dryRun'>['body']; secrets: OpenSecrets }
   | { name: 'heldCalls'; deployment: Hex; version: number; secrets: OpenSecrets }
   | { name: 'newPayments'; body: Call<'findNewPayments'>['body']; secrets: OpenSecrets }
+  | { name: 'rounds'; deployment: Hex; version: number; values: Call<'reviewRounds'>['body']['values']; secrets: OpenSecrets }
   | { name: 'findPast'; body: Call<'findPast'>['body'] }
   | { name: 'probeAddress'; body: Call<'probeAddress'>['body'] }
   | { name: 'tryBrick'; brick: string; body: Call<'tryBrick'>['body']; secrets: OpenSecrets }

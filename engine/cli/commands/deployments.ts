@@ -7,13 +7,14 @@ import { listProposals, withdrawProposal } from '../approving/manage-proposals'
 import { printProposed } from '../approving/propose'
 import { type Command, EXIT, UsageError } from '../command'
 import { runChecklist } from '../deploying/checklist'
-import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
+import { type Selected, selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
 import { connectToRead, findOpenItem, manageOpenItems, readItemChoice, resumeCalls } from '../deploying/open-items'
 import { readOwner } from '../deploying/options'
 import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { printRetryPreview } from '../deploying/retry-preview'
-import { connect, REMOTE_OPTIONS } from '../remote'
+import { readRoundChoice, reviewRound } from '../deploying/review-round'
+import { connect, REMOTE_OPTIONS, warnIfUnencrypted } from '../remote'
 import { showRun } from '../show-run'
 import { describeFindings, printFindings } from '../terminal/print-findings'
 import { printOutdated } from '../terminal/print-outdated'
@@ -27,6 +28,7 @@ const OPTIONS = {
   status: { type: 'string' },
   name: { type: 'string' },
   value: { type: 'string', multiple: true },
+  round: { type: 'string' },
   pair: { type: 'string', multiple: true },
   margin: { type: 'string' },
   for: { type: 'string' },
@@ -72,7 +74,7 @@ const ACTIONS = [
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
 phat deployments show ID|FILE [--key-file KEY]
-phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--follow]
+phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--round start|continue] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
@@ -92,6 +94,7 @@ pause, resume and close sign nothing if the deployment is already in that state.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 list and show print what is wrong, with the same causes and remedies as a deployment’s page. They exit with 0 even if it is failing. With --json, show prints {ok, id, health, findings}.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
+If a value names a pay list’s round, run prints the earlier rounds, the rows and their total. It signs only with --round.
 release lets held values through their Jump limits, and starts a run if the workflow can be run manually.
 checklist prints the go-live checklist, and exits with 1 while anything on it is open. With --json, it prints {ok, id, items}.
 safe checks on chain what Safes have granted to the deployment, and exits with 1 on any finding. With --json, it prints {ok, id, grants, written}.
@@ -122,6 +125,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
   --value NAME=VALUE    a value for a field of the workflow’s Form trigger; give one for each field
+  --round CHOICE        start: the name must be new, and every row is paid. continue: it must be an earlier round’s, whose unpaid rows are paid
   --catch-up            run the chain events that the pause has missed, within the trigger’s backfill window; otherwise they become an open item
   --pair NAME           release only this pair, or with NAME=MIN..MAX, that range of it; repeatable (default: all held pairs)
   --margin PERCENT      how much further than the held value a price may move (default: 50)
@@ -154,6 +158,8 @@ The installation may have withheld an approved version from the nodes. If that v
     if (verb !== 'payments' && (values.month ?? values.to ?? values.state) !== undefined)
       throw new UsageError('--month, --to and --state apply only to payments.')
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
+    if (values.round !== undefined && verb !== 'run') throw new UsageError('--round applies only to run.')
+    const roundChoice = readRoundChoice(values.round)
     if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
       throw new UsageError('--pair, --margin and --for apply only to release.')
     if (verb !== 'checklist' && (values.waive ?? values.unwaive ?? values.reason ?? values['alert-channel']) !== undefined)
@@ -203,8 +209,13 @@ The installation may have withheld an approved version from the nodes. If that v
         ...(item.paydayMs !== undefined && { paydayMs: item.paydayMs }),
         ...(values.unpaid && { unpaid: true as const }),
       }
+      function signIn() {
+        warnIfUnencrypted(remote.url, 'owner’s sign-in')
+        return connect(values, { address: signer.address, sign: signer.signBytes }, 'runs').client
+      }
+      const manual: Selected = { ...selected, values: values.value, reviewRound: (typed) => reviewRound(signIn, id, typed, roundChoice) }
       // The action `run` reads a source again too. Its signed text says so, and nodes of every release accept it.
-      const started = await startRun(remote.client, signer, { ...selected, values: values.value }, item?.readsAgain ? undefined : call)
+      const started = await startRun(remote.client, signer, manual, item?.readsAgain ? undefined : call)
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })
       const { runId } = started
       if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))

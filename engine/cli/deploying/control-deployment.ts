@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit'
+import type { TypedValue } from '../../../bricks/kit/types/form-field'
 import { ownerActSchema, type ReleaseAct, type RetryAct } from '../../protocol/deploy/act'
 import { needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { deployedName } from '../../protocol/deploy/deployed-name'
@@ -25,6 +26,8 @@ export interface Selected {
   name?: string
   /** The `--value` flags of a manual run. */
   values?: readonly string[] | undefined
+  /** Called before a manual run is signed, with its values if they name a pay list’s round. */
+  reviewRound?: (values: TypedValue[] | undefined) => Promise<void>
 }
 
 /**
@@ -66,7 +69,7 @@ export async function prepareAct(
   client: Client,
   signer: Signer,
   action: 'run' | 'retry' | 'release' | keyof typeof STATUSES,
-  { id, name, values = [] }: Selected,
+  { id, name, values = [], reviewRound }: Selected,
   fields?: Call | { catchUp: true } | Pick<ReleaseAct, 'termsNonce' | 'ranges' | 'untilMs' | 'values'>,
 ) {
   const { owner, address } = signer
@@ -75,6 +78,7 @@ export async function prepareAct(
   const text = { version: 2, name: deployment.name, address }
   const typed = action === 'run' && readRunValues(values, deployment.form)
   if (typed) for (const line of changeLines(typed.values, deployment.currentValues)) console.error(oneLine(line))
+  if (typed) await reviewRound?.(deployment.roundFields && typed.values)
   const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id, ...fields, ...typed })
   const hasApprovers = needsApprovals(act) && deployment.keyChanges !== undefined && (await runningVersion(deployment)).terms.approvers
   return {

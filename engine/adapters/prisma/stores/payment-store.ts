@@ -18,6 +18,8 @@ export interface PaymentStore {
   changePayments(job: PaymentJob, keys: readonly Hex[], atMs: number, change: PaymentChange): Promise<Payment[]>
   /** Returns a job’s unpaid rows. */
   unpaidPayments(job: PaymentJob): Promise<Payment[]>
+  /** Returns all of a job’s rows. */
+  allPayments(job: PaymentJob): Promise<Payment[]>
   /** Returns the jobs of open deployments that have due or held rows, with each deployment’s newest version. */
   jobsWithUnpaidPayments(): Promise<(PaymentJob & { version: number })[]>
 }
@@ -41,6 +43,10 @@ async function loadRows(db: Transaction, job: PaymentJob, keys: readonly Hex[]):
       select * from payment where ${isOfJob(job)} and done_ms is null
       union all select * from payment where ${isOfJob(job)} and done_ms is not null and key = any(${keys}::text[])) p
     order by item_run_number, item_slot, key, variant`
+  return parseRows(rows)
+}
+
+function parseRows(rows: unknown): Payment[] {
   return rowsSchema
     .parse(rows)
     .map(({ row }) => paymentSchema.parse(Object.fromEntries([...COLUMNS].map(([field, column]) => [field, row[column]]))))
@@ -108,6 +114,7 @@ export const createPaymentStore = (db: Database): PaymentStore => ({
       return rows
     }),
   unpaidPayments: (job) => loadRows(db, job, []),
+  allPayments: async (job) => parseRows(await db.$queryRaw`select to_jsonb(p) as row from payment p where ${isOfJob(job)}`),
   jobsWithUnpaidPayments: async () =>
     jobsSchema.parse(
       await db.$queryRaw`select d.id as deployment, chain, safe, job, d.version

@@ -17,8 +17,8 @@ export function chooseRounds({ rounds: current }: PayList, { rounds, roundField 
 
 /** Returns the answers to the question for the id that say that the list has none. */
 export function optionsWithoutId(fields: readonly string[]): ListQuestion['options'] {
-  const byForm = { label: 'None. I name each round, such as “January 2027”', choices: { rounds: 'form' } } as const
-  const byColumn = { label: 'None. A column names the round', choices: { rounds: 'column' } } as const
+  const byForm = { label: 'None: I name each round, such as “May”', choices: { rounds: 'form' } } as const
+  const byColumn = { label: 'None: a column names the round', choices: { rounds: 'column' } } as const
   // A recipient and an amount take two columns.
   return fields.length > 2 ? [byForm, byColumn] : [byForm]
 }

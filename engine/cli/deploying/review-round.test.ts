@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import type { JobRounds } from '../../protocol/payments/round-review'
+import { UsageError } from '../command'
+import { checkRoundChoice, describeJobRounds, readRoundChoice } from './review-round'
+
+const sum = { count: 2, total: '5500 TEST' }
+const unread: JobRounds = {
+  job: 'Salaries',
+  field: 'round',
+  rounds: [{ name: 'may', atMs: 0, paid: sum, unpaid: { count: 0, total: '' } }],
+  unnamedCount: 0,
+  failure: 'The source is down.',
+}
+const withReading = (isStarted: boolean): JobRounds => ({
+  ...unread,
+  reading: {
+    round: 'june',
+    isStarted,
+    rows: [{ position: 1, recipient: '0xa1', amount: '3000 TEST', state: 'unpaid' }],
+    unpaid: sum,
+    equals: [{ name: 'may', atMs: 0 }],
+  },
+})
+const named = (value: string) => [{ name: 'round', type: 'text', value }]
+
+it('prints the earlier rounds, the rows, their total and the warning', () => {
+  expect(describeJobRounds(withReading(false)).join('\n')).toMatch(/5500 TEST.*may.*0xa1 +3000 TEST.*To pay: 2 rows, 5500 TEST.*Warning/s)
+})
+
+it.each([
+  ['June', withReading(false), 'start', 'continue'],
+  ['June', withReading(true), 'continue', 'start'],
+  ['MAY ', unread, 'continue', 'start'],
+  ['Mai', unread, 'start', 'continue'],
+] as const)('signs %j only with the choice that its name has', (name, job, right, wrong) => {
+  expect(() => checkRoundChoice([job], named(name), right)).not.toThrow()
+  expect(() => checkRoundChoice([job], named(name), wrong)).toThrow(expect.objectContaining({ code: 'round_invalid' }))
+  expect(() => checkRoundChoice([job], named(name), undefined)).toThrow(UsageError)
+})
+
+it('refuses a name as the choice', () => {
+  expect(() => readRoundChoice('January')).toThrow(UsageError)
+})
