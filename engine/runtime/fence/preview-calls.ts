@@ -1,8 +1,5 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import { dryCommittee } from '../../analysis/dry-run/dry-committee'
-import type { DryRunInput } from '../../analysis/dry-run/dry-input'
-import { dryRun } from '../../analysis/dry-run/dry-run'
 import type { RunRecord } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { retryInputSchema } from '../../protocol/attest/retry'
@@ -10,27 +7,22 @@ import { describeTimeOfCall } from '../../protocol/health/fence'
 import { triggerOf } from '../../protocol/schedule/due'
 import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
-import { graphOfBundle } from '../../workflow/bundle/graph-of-bundle'
-import type { RuntimeDeps } from '../deps'
+import { type DeployedDryRun, type DryRunDeps, dryRunDeployed } from '../runs/dry-run-deployed'
 import { type LoadedVersion, loadVersion } from '../runs/load'
-import { loadState, locateState, writerOf } from '../runs/state'
-import { resolveTargets } from '../runs/targets'
 import { repeatedByOf } from './check-calls'
 import { describeCall } from './describe-call'
 import { guardedWritesOf } from './guarded-calls'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'chains' | 'clock'>
 type Call = Pick<SlotReport, 'chain' | 'receiver' | 'payload'>
 
 /** The version to preview, the run at the front of its queue, and how the dry run reaches its sources. */
-export interface PreviewRequest extends Pick<DryRunInput, 'httpOf' | 'allowedHosts' | 'tick'> {
-  deployment: Hex
+export interface PreviewRequest extends DeployedDryRun {
   version: number
   queuedRun: Hex | undefined
 }
 
 /** Describes what a deployment would call next, with one sentence for each call, or one that says why there is none. It stores nothing. */
-export async function previewNextCalls(deps: Deps, request: PreviewRequest): Promise<string[]> {
+export async function previewNextCalls(deps: DryRunDeps, request: PreviewRequest): Promise<string[]> {
   const { store, catalogue } = deps
   const loaded = await loadVersion(deps, request.deployment, request.version)
   const queued = request.queuedRun ? await store.run(request.queuedRun) : null
@@ -52,12 +44,12 @@ export async function previewNextCalls(deps: Deps, request: PreviewRequest): Pro
 const cannotTell = (cause: string): string => `The next call cannot be shown, because a dry run failed. ${cause}`
 
 async function findNextCalls(
-  deps: Deps,
+  deps: DryRunDeps,
   loaded: LoadedVersion,
   queued: RunRecord | null,
   request: PreviewRequest,
 ): Promise<Call[] | string> {
-  const { store, catalogue, clock, chains } = deps
+  const { catalogue } = deps
   const { deployment } = request
   const { content } = loaded.bundle
   if (queued?.kind === 'call_retry') {
@@ -67,25 +59,9 @@ async function findNextCalls(
   const trigger = triggerOf(content, catalogue, deployment)
   if (trigger?.form) return 'The next call depends on the values that you enter.'
   if (!queued && (trigger?.delivery ?? trigger?.watch)) return 'The queue is empty. The next call depends on the next message or event.'
-  const start = content.plan.steps.find(({ part }) => part === 'trigger')
-  const newest = await store.state(deployment)
+  const { outcome, reason } = await dryRunDeployed(deps, loaded, request, queued?.input)
+  if (!outcome || outcome.kind === 'fail') return cannotTell(reason ?? '')
   const guarded = guardedWritesOf(catalogue, loaded)
-  let found: Call[] | string | undefined
-  const { reason } = await dryRun({
-    ...request,
-    catalogue,
-    clock,
-    seed: deployment,
-    members: dryCommittee(deployment, 1),
-    rosterSize: 1,
-    graph: graphOfBundle(content, 'Preview'),
-    targets: resolveTargets(content, loaded.terms, deployment, chains),
-    state: await loadState(store, deployment, locateState(loaded, newest, await writerOf(deps, deployment, newest))),
-    ...(queued && start && { given: { pins: { [start.id]: { input: queued.input } } } }),
-    onOutcome({ kind, reports, reason }) {
-      const calls = reports.filter((report) => guarded.some(({ node }) => node === report.node))
-      if (kind !== 'fail') found = calls.length > 0 ? calls : `The next run would make no call${reason ? `: ${reason}` : '.'}`
-    },
-  })
-  return found ?? cannotTell(reason?.message ?? '')
+  const calls = outcome.reports.filter((report) => guarded.some(({ node }) => node === report.node))
+  return calls.length > 0 ? calls : `The next run would make no call${outcome.reason ? `: ${outcome.reason}` : '.'}`
 }

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { firstResultOf } from '../hook.fixture'
-import { ValuesDialog } from './values-dialog'
+import { ValuesForm } from './values-dialog'
 
 const findForm = (node) => (node?.type === 'form' ? node : [node?.props?.children ?? []].flat().map(findForm).find(Boolean))
 
@@ -11,7 +11,7 @@ test.each([
 ])('only a plausible value is signed at once: %s', (_, value, signed) => {
   const onConfirm = vi.fn()
   const field = { name: 'nav', type: 'decimal' }
-  const dialog = firstResultOf(() => ValuesDialog({ fields: [field], current: { nav: '100' }, unsent: [{ ...field, value }], onConfirm }))
+  const dialog = firstResultOf(() => ValuesForm({ fields: [field], current: { nav: '100' }, unsent: [{ ...field, value }], onConfirm }))
   findForm(dialog).props.onSubmit({ preventDefault() {} })
   expect(onConfirm).toHaveBeenCalledTimes(signed)
 })
@@ -22,7 +22,7 @@ test.each([
 ])('signs %s as %s, and says so if they differ', (typed, value, help) => {
   const onConfirm = vi.fn()
   const field = { name: 'nav', type: 'decimal' }
-  const form = findForm(firstResultOf(() => ValuesDialog({ fields: [field], unsent: [{ ...field, value: typed }], onConfirm })))
+  const form = findForm(firstResultOf(() => ValuesForm({ fields: [field], unsent: [{ ...field, value: typed }], onConfirm })))
   expect(form.props.children[0][0].props.help).toBe(help)
   form.props.onSubmit({ preventDefault() {} })
   expect(onConfirm).toHaveBeenCalledWith([{ ...field, value }])
