@@ -41,7 +41,7 @@ export const canContinue = ({ requestsLeft, signal }: ChainPass): boolean => req
  * @throws {Fault} if the node limits the rate.
  */
 export async function readPage(pass: ChainPass, jobs: readonly PaymentJob[], first: bigint, last: bigint) {
-  for (let range = pass.range; range > 0n; ) {
+  for (let range = pass.range; ; ) {
     const from = last - range < first ? first : last - range + 1n
     try {
       pass.requestsLeft--
@@ -55,8 +55,8 @@ export async function readPage(pass: ChainPass, jobs: readonly PaymentJob[], fir
     } catch (error) {
       if (RATE_LIMITED.test(Fault.from(error).message)) throw error
       // Nodes word a range limit and pruned history in many ways, and some send only an HTTP status.
-      range = (last - from + 1n) / RANGE_DIVISOR
+      if (from === last) return null
+      range = (last - from) / RANGE_DIVISOR + 1n
     }
   }
-  return null
 }

@@ -1,4 +1,4 @@
-import { decodeFunctionData, encodeFunctionData, parseEther, zeroAddress } from 'viem'
+import { concatHex, decodeFunctionData, encodeFunctionData, parseEther, zeroAddress } from 'viem'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { anchorAbi, safeCallsAbi } from '../../../contracts/abi.gen'
@@ -59,9 +59,9 @@ async function openJob(graph?, safe?) {
   }
 }
 
-const tipGraph = ({ address, token }) => {
+const tipGraph = ({ address, token }, inputs = {}) => {
   const calls = [{ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), amount: '3', allowance: '1000' }]
-  return manualCallsGraph({ safe: address, job: 'payouts', calls })
+  return { ...manualCallsGraph({ safe: address, job: 'payouts', calls }, inputs), name: 'A feed' }
 }
 const refusal = (message: string) => new Fault('chain_refused', message, { remedy: '' })
 const isMined = ({ settlements }) => settlements[0]?.status === 'included'
@@ -175,6 +175,35 @@ test('each payment without an id is a row, also when an outsider redelivers it',
     { id: null, run_number: 2, tx_hash: sent.transactionHash },
   ])
   await job.expectBalances({ 1: 6 })
+})
+
+test('an outsider’s transaction with two reports does not give an id the payment that has none', async () => {
+  const job = await openJob(tipGraph)
+  await job.run()
+  // This code passes each half of its calldata to the anchor.
+  const callAnchor = `5f73${ANCHOR_ADDRESS.slice(2)}5af150`
+  const bundler = payeeOf(999)
+  await miner.setCode({ address: bundler, bytecode: `0x365f5f375f5f600236045f${callAnchor}5f5f6002360480${callAnchor}` })
+  const snapshot = await miner.snapshot()
+  const withoutId = await job.until(await job.start(), isMined)
+  await job.queue.upgrade(tipGraph(job.safe, { onceId: 'a' }))
+  const withId = await job.until(await job.start(), isMined)
+  const reports = await Promise.all([withId, withoutId].map(({ settlements }) => chain.transaction(settlements[0].txHash)))
+  await miner.revert({ id: snapshot })
+  const { client } = job.safe.wallet
+  const hash = await client.sendTransaction({ chain: null, to: bundler, data: concatHex(reports.map(({ data }) => data)), gas: 3_000_000n })
+  // The mark clears the hash of the id’s calls, so only the receipt shows which transfer is its own.
+  await job.markDone('a')
+  await job.finish(withoutId.run.id)
+  await job.finish(withId.run.id)
+  await job.forget()
+  await sync()
+  expect(await job.rows()).toMatchObject([
+    { id: null, run_number: 1 },
+    { id: 'a', run_number: 3, tx_hash: hash, transfers: [{ amount: '3000000' }] },
+    { id: null, run_number: 2, tx_hash: hash, transfers: [{ amount: '3000000' }] },
+  ])
+  await job.expectBalances({ 1: 9 })
 })
 
 test('an approval is no transfer, and coins are', async () => {
