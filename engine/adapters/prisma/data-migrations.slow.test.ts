@@ -78,3 +78,37 @@ test('open alerts become the results of their checks, and a spent budget keeps i
     { check: 'transactions', cause: 'transaction_stuck', chain: 'eip155:1', code: 'not_mined_yet' },
   ])
 })
+
+test('the open rows of a pay list become payments, with the amounts of their sentences', async () => {
+  const [token, payee, safe] = ['70', 'be', '5a'].map((byte) => `0x${byte.repeat(20)}`)
+  const content = `0x${'c0'.repeat(14)}`
+  const short = `The Safe needs 1.5 USDC more. Send that to ${safe}. It must hold 2.5 of the token ${token}. Each run tries again.`
+  const sent = `Not carried out: Send 2.5 of the token ${token} to ${payee}; Send 1 coin to ${payee}.`
+  const setup = `set session_replication_role = replica;
+    insert into bundle (cid, text, created_ms) values ('cid', '{"nul":"\\u0000","contract":"${token.toUpperCase()}","decimals":6}', 0);
+    insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ('d', 1, 'cid', '{}', 0);
+    insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, created_ms, ended_ms, kind)
+      values ('0x01', 1, 'd', 1, 'a', '{}', 5, 0, 'skipped', 5, 6, 'schedule'), ('0x02', 2, 'd', 1, 'b', '{}', 5, 0, 'skipped', 5, 6, 'message');
+    insert into open_item (run_id, slot, deployment_id, run_number, kind, key, row_cause, reason, remedy, opened_ms, closed_ms, reported_by)
+    select '0x0' || n, slot, 'd', n, 'call', 'safe/eip155:1/${safe}/0x10b/' || key, cause, reason, remedy, 5, closed, reported::jsonb from (values
+      (1, 600000, 'row/0xa', 'safe_short_of_funds', 'Item “a”: It needs 2.5. ${sent}', '${short}', null, '{"safe_short_of_funds": "0x01"}'),
+      (1, 600001, 'row/0xb', 'safe_short_of_funds', 'Item “b”: It needs 2.5. ${sent}', 'The list dropped this row while', null, null),
+      (1, 600002, 'row/0xc', 'recipient_invalid', 'Item “c”, call 1 (transfer): It is no address.', 'Correct it.', null, null),
+      (1, 600003, 'row/0xd', 'limit', 'It is closed.', '', 7, null),
+      (2, 600000, 'row/0xe/${content}', null, 'Item “long…”: It failed. Not carried out: Call f() on ${token}.', 'Fix it.', null, null),
+      (2, 0, 'items/ab', null, 'The report failed.', '', null, null)) as given (n, slot, key, cause, reason, remedy, closed, reported)`
+  const query = `select o.run_number as run, o.slot, o.remedy, p.id, p.key, p.variant, p.state, p.cause, p.transfers, p.calls_hash, p.is_polled,
+    p.reported_by from current_open_item o left join payment p on (p.item_run_id, p.item_slot) = (o.run_id, o.slot) order by 1, 2`
+  const transfers = [
+    { asset: token, to: payee, amount: '2500000', decimals: 6 },
+    { asset: `0x${'00'.repeat(20)}`, to: payee, amount: '1000000000000000000', decimals: 18 },
+  ]
+  const reported_by = { safe_short_of_funds: '0x01' }
+  expect(await migrateFrom('20270105050000', setup, query)).toMatchObject([
+    { run: 1, slot: 600_000, id: 'a', key: '0xa', state: 'held', transfers, is_polled: true, remedy: 'Each run tries again.', reported_by },
+    { slot: 600_001, id: 'b', state: 'dropped', cause: 'row_dropped', transfers },
+    { slot: 600_002, id: 'c', state: 'held', cause: 'recipient_invalid', transfers: null, remedy: 'Correct it.' },
+    { run: 2, slot: 0, key: null },
+    { run: 2, slot: 600_000, id: null, variant: content, calls_hash: content, state: 'due', transfers: null, is_polled: false },
+  ])
+})

@@ -19,7 +19,8 @@ async function check(row, store = {}, gaps = []) {
   const save = async (_, result) => (stored = result)
   const duePaydays = vi.fn().mockResolvedValueOnce([row]).mockResolvedValue([])
   const log = vi.fn()
-  await checkPaydays({ store: { duePaydays, savePayday: save, splitPaydays: save, ...store }, clock: { nowMs: () => 0 }, gaps, log })
+  const standIn = { duePaydays, savePayday: save, splitPaydays: save, run: async () => null, itemState: async () => null, ...store }
+  await checkPaydays({ store: standIn, clock: { nowMs: () => 0 }, gaps, log })
   expect(log.mock.calls).toEqual([])
   return stored
 }

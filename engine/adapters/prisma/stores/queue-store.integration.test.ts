@@ -43,52 +43,19 @@ test('waiting retries block no scheduled run, and a retry never signs at the sam
   expect(await create('cron/2', { exclusive: true })).toBeUndefined()
 })
 
-describe('the open rows of a pay list', () => {
-  const row = (key: string, cause: string | null = 'limit') => ({ key, cause, reason: `${key} ${cause}`, remedy: '' })
-  const save = (run, items, { closed = [], paying = [] } = {}) => store.saveRowItems(run, items, closed, 50, paying)
-  const claim = async (run) => (await store.claimRowReports(run, 'job/')).map(({ reason }) => reason)
-
+describe('what the runs of a job know of each other', () => {
   test('an id keeps its first spelling within its job', async () => {
     const { id } = await addDeployment(client)
     const add = async (job: string, spelling: string) => (await store.addKnownIds(id, job, [{ folded: 'a', id: spelling }])).get('a')
     expect([await add('one', 'A'), await add('one', 'a'), await add('two', 'a')]).toEqual(['A', 'A', 'a'])
   })
 
-  test('a row has one item, which outlives its run’s other items, and is reported once for each cause', async () => {
-    const { id, runs } = await addDeployment(client, { count: 3 })
-    await save(runs[0], [row('job/a'), row('job/b'), row('other/c')])
-    await store.advance({ run: runs[0].id, from: ['settled'], openItems: [], atMs: 1 })
-    const both = ['job/a limit', 'job/b limit']
-    expect([await claim(runs[0]), await claim(runs[0]), await claim(runs[1])]).toEqual([both, both, []])
-    await save(runs[1], [row('job/a', 'funds'), row('job/b', null)], { closed: ['other/c'] })
-    expect([await openReasons(id), await claim(runs[1])]).toEqual([['job/a funds', 'job/b null'], ['job/a funds']])
-    await save(runs[2], [row('job/a')])
-    expect(await claim(runs[2])).toEqual([])
-  })
-
-  test('a row is not reported while it is being paid, or by another run before its own has ended', async () => {
-    const { runs } = await addDeployment(client, { count: 2 })
-    await save(runs[0], [row('job/a'), row('job/b', null)])
-    await save(runs[1], [], { paying: ['job/a'] })
-    await rowsOf(`update run set status = 'settling', ended_ms = null where id = $1`, runs[0].id)
-    expect([await store.hasRowReports(runs[1], 'job/'), await claim(runs[0])]).toEqual([false, ['job/b null']])
-  })
-
-  test('only the shortfalls of earlier runs’ rows are replaced, unless they are being paid', async () => {
-    const { id, runs } = await addDeployment(client, { count: 3 })
-    const short = (key: string) => ({ ...row(key), remedy: 'The Safe needs 1 ETH more.' })
-    await save(runs[0], [short('job/a'), short('job/b'), row('job/c'), short('job/e')])
-    await save(runs[2], [short('job/d')], { paying: ['job/e'] })
-    await store.replaceShortfalls(runs[1], ['job/a', 'job/c', 'job/d', 'job/e'], 'Dropped.')
-    expect(await rowsOf(`select key from open_item where deployment_id = $1 and remedy = 'Dropped.'`, id)).toEqual([['job/a']])
-  })
-
   test('an earlier run’s item counts for a run that was created before it closed', async () => {
     const { runs } = await addDeployment(client, { count: 2 })
-    await save(runs[0], [row('job/a')])
+    await store.advance({ run: runs[0].id, from: ['settled'], openItems: [{ ...triggerItem({ reason: '' }), key: 'job/a' }], atMs: 1 })
     const had = (at: number, createdMs: number) => store.hadOpenItem({ ...runs[at], createdMs }, 'job/a')
     expect([await had(1, 99), await had(0, 0)]).toEqual([true, false])
-    await save(runs[1], [], { closed: ['job/a'] })
+    await store.supersedeOpenItems(runs[1], ['job/a'], 50)
     expect([await had(1, 50), await had(1, 51)]).toEqual([true, false])
   })
 })

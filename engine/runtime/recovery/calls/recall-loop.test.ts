@@ -9,6 +9,6 @@ test('paydays are checked after all recalled calls, so that a payday whose call 
   vi.spyOn(recalls, 'recallCalls').mockImplementation(async () => done.push('recall'))
   vi.spyOn(checks, 'checkRecoveredCalls').mockImplementation(async () => done.push('calls') < 3)
   vi.spyOn(paydays, 'checkPaydays').mockImplementation(async () => done.push('paydays'))
-  await reconcileCalls({ store: { dueRecalls: async () => [{}] }, clock: { nowMs: () => 0 } })
+  await reconcileCalls({ store: { dueRecalls: async () => [{}], jobsWithUnpaidPayments: async () => [] }, clock: { nowMs: () => 0 } })
   expect(done).toEqual(['recall', 'calls', 'calls', 'paydays'])
 })

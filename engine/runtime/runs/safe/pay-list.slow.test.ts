@@ -65,12 +65,16 @@ test('rows that cannot be paid hold up only themselves, have one item each, and 
   })
   const again = await job.run(amounts)
   expect([again.run.status, await failedChecks(await installation.engine.getEvidence(again.run.id))]).toEqual(['skipped', []])
+  expect(await job.reasons()).toEqual([
+    expect.stringMatching(`^Item “2”: It needs 600, and the allowance has 395 left. Not carried out: Send 600 .* to ${payeeOf(2)}`),
+    expect.stringMatching(/^Item “3”: .*“ten”/),
+  ])
   await job.run({ 1: '601' })
   await job.run({ 1: '602' })
   expect(await job.reasons()).toEqual([
     expect.stringMatching(/^Item “1”: The same id was used before .* Send 602 /),
-    expect.stringMatching(`^Item “2”: It needs 600, and the allowance has 395 left. Not carried out: Send 600 .* to ${payeeOf(2)}`),
-    expect.stringMatching(/^Item “3”: .*“ten”/),
+    expect.stringMatching(`^Item “2”: The row has left the list unpaid. Not carried out: Send 600 .* to ${payeeOf(2)}`),
+    'Item “3”: The row has left the list unpaid.',
   ])
   const args = [job.account.job, [keccak256(stringToHex('2'))]] as const
   await job.safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args }))

@@ -42,7 +42,7 @@ test('a job that keeps failing has one item, which says what is wrong, and close
 
   const { run: third } = await job.run({ 1: '10' })
   expect(await job.result(third.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['1'], skipped: [] } })
-  expect(await job.openItems(), 'the id 2 has left the list unpaid').toMatchObject([{ run: 2 }])
+  expect(await job.openItems()).toMatchObject([{ can_retry: false, reason: expect.stringMatching(/^Item “2”: The row has left the list/) }])
   await payments.expire()
   expect(await job.result(first.id)).toMatchObject({ kind: 'nothing_due' })
 
@@ -132,7 +132,7 @@ test('a list that cannot be encoded is one item, which only a run with its ids c
   for (const amount of ['0.0000001', '-1']) expect((await job.run({ 1: amount })).run.status).toBe('failed')
   expect(await job.openItems()).toMatchObject([{ run: 2, reason: expect.stringContaining('pay: ') }])
   await job.run({})
-  expect(await job.openItems(), 'the id 1 has left the list unpaid').toMatchObject([{ run: 2 }])
+  expect(await job.openItems()).toMatchObject([{ reason: 'The row has left the list unpaid.' }])
   await job.run({ 1: '1' })
   expect(await job.openItems()).toEqual([])
 })

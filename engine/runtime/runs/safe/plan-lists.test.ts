@@ -4,7 +4,7 @@ import * as accounts from '../../../workflow/compile/accounts'
 import { NODE_DOWN } from '../../testing/stand-ins.fixture'
 import * as outcome from '../outcome'
 import { planLists } from './plan-lists'
-import * as items from './row-items'
+import * as readings from './record-readings'
 import * as selection from './select-rows'
 
 const rowOf = (index, calls = [{}]) => ({ index, key: `0x0${index}`, calls, refusal: { message: 'It is held.' } })
@@ -16,9 +16,13 @@ function plan({ selected, kind = 'schedule', others = [], nowMs = 0 }) {
   vi.spyOn(accounts, 'accountOf').mockReturnValue({})
   vi.spyOn(selection, 'selectRows').mockImplementation(async () => selected ?? Promise.reject(NODE_DOWN))
   vi.spyOn(selection, 'holdAllRows').mockResolvedValue({ due: [], paid: [], held: [rowOf(0)], records: new Map() })
-  vi.spyOn(items, 'storeRowItems').mockResolvedValue()
-  const loaded = { run: { kind }, terms: { validityMs: 300 }, bundle: { content: { settlements: [{ account: {} }, ...others] } } }
-  return planLists({ store: { openItemKeys: async () => [] }, clock: { nowMs: () => nowMs } }, loaded, { nowMs: 0 })
+  vi.spyOn(readings, 'recordList').mockResolvedValue()
+  const loaded = {
+    run: { kind },
+    terms: { validityMs: 300 },
+    bundle: { content: { settlements: [{ node: 'pay', account: {} }, ...others] } },
+  }
+  return planLists({ clock: { nowMs: () => nowMs } }, loaded, { nowMs: 0 })
 }
 
 test('a paid id that cannot be compared counts neither as paid nor as unpaid', async () => {
@@ -26,7 +30,7 @@ test('a paid id that cannot be compared counts neither as paid nor as unpaid', a
   const { agreement, remarks } = await plan({ selected })
   expect(agreement).toMatchObject({ dueRows: { pay: [0] }, otherRows: { pay: { paid: [1], held: [2, 4], uncompared: [3] } } })
   expect(remarks.join(' ')).toMatch(/^1 of 5 items had already been paid.* 1 of 5 items had a paid id.* 2 items of the list are not paid/)
-  expect(items.storeRowItems.mock.lastCall[2]).toBe(selected)
+  expect(readings.recordList.mock.lastCall[2]).toBe(selected)
 })
 
 test.each([

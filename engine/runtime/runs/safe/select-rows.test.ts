@@ -19,10 +19,9 @@ const paidAs = ({ key, calls }, change) => [
 ]
 const jobOf = (listed, isUnique) => ({
   account,
-  isUnique,
+  isPolled: !isUnique,
   node: 'pay',
   bundle: {},
-  openKeys: [],
   deadlineMs: 0,
   run: { id: RUN, deploymentId: RUN, prepared: { targets: { pay: [{ anchor: zeroAddress }] } } },
   list: { rows: [listed], rowsPerReport: 10 },
@@ -43,6 +42,7 @@ async function select({ listed = row, record, sent, slot, origin, spelling }) {
   vi.spyOn(batch, 'batchOf').mockImplementation((report) => report)
   const store = {
     runsWithRecentWrites: async () => (sent ? [OTHER_RUN] : []),
+    unpaidPayments: async () => [],
     knownIds: async () => new Map(),
     addKnownIds: async () => new Map(spelling ? [['a', spelling]] : []),
   }

@@ -1,0 +1,178 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { applyDone } from './apply-done'
+import { applyFailure } from './apply-failure'
+import { applyJobRemoval } from './apply-job-removal'
+import { applyReading } from './apply-reading'
+import { isHeldRowUnreported, withReport } from './claim-reports'
+import { isDone, isOwnItem } from './payment'
+import { JOB, keyOf, PAYEE, recordFor, requestFor, runOf } from './payments.fixture'
+
+const NONE = new Set()
+const held = (request, cause = 'safe_short_of_funds') => ({ ...request, hold: { cause, reason: cause, remedy: '' } })
+
+function poll(rows, number, requests, { paid = {}, active = NONE, round = undefined } = {}) {
+  const records = new Map(Object.entries(paid).map(([id, amount]) => [keyOf(id), recordFor(amount)]))
+  const whole = { keys: new Set(requests.map(({ key }) => key)), round }
+  return applyReading(rows, active, { run: runOf(number), isPolled: true, requests, records, whole, atMs: number })
+}
+const receive = (rows, number, requests) =>
+  applyReading(rows, NONE, { run: runOf(number), isPolled: false, requests, records: new Map(), atMs: number })
+function fail(rows, number, requests, { active = NONE, ...options } = {}) {
+  const item = { slot: 0, cause: 'safe_not_granted', reason: 'It failed.', remedy: '' }
+  return applyFailure(rows, active, { run: runOf(number), item, isPolled: true, requests, atMs: number, ...options })
+}
+const pay = (rows, id, amount, more = {}) => applyDone(JOB, rows, [{ key: keyOf(id), record: recordFor(amount), ...more }], 99)
+const dismiss = (rows) => rows.map((row) => ({ ...row, itemRunId: null, itemRunNumber: null, itemSlot: null, dismissedMs: 50 }))
+
+/** Writes each row as its id, amount, state, cause and open item. */
+const summarize = (rows) =>
+  rows
+    .map((row) => {
+      const item = row.itemRunId && `${isOwnItem(row) ? 'own item' : 'report'} of run ${row.itemRunNumber}`
+      return [row.id ?? '?', row.transfers?.[0]?.amount, row.state, row.cause, item].filter(Boolean).join(' ')
+    })
+    .sort()
+
+describe('a polled list', () => {
+  test('updates a held row in place, and says that a row has left, whatever held it', () => {
+    const first = poll([], 1, [held(requestFor('a', 5)), held(requestFor('b', 6), 'safe_over_allowance')])
+    expect(summarize(poll(first, 2, [held(requestFor('a', 7))]))).toEqual([
+      'a 7 held safe_short_of_funds own item of run 1',
+      'b 6 dropped row_dropped own item of run 1',
+    ])
+  })
+
+  test('ends a row without an id with its reading', () => {
+    const first = poll([], 1, [held(requestFor(undefined, 5), 'item_id_invalid'), held(requestFor(undefined, 5), 'item_id_invalid')])
+    expect(first).toHaveLength(2)
+    expect(summarize(poll(first, 2, [requestFor('a', 5)]))).toEqual(['a 5 due'])
+  })
+
+  test('does not drop a row that is being paid, or that is mined but not final', () => {
+    const first = poll([], 1, [requestFor('a', 5)])
+    expect(summarize(poll(first, 2, [], { active: new Set([runOf(1).id]) }))).toEqual(['a 5 due'])
+    expect(summarize(poll(first, 2, [], { paid: { a: 5 } }))).toEqual(['a 5 due'])
+    expect(summarize(poll(first, 2, []))).toEqual(['a 5 dropped row_dropped own item of run 2'])
+  })
+
+  test('drops only the rows of its own round, and none of a message', () => {
+    const january = poll(receive([], 1, [held(requestFor('m', 1))]), 2, [held(requestFor('a/Jan', 5, 'Jan'))], { round: 'Jan' })
+    expect(poll(january, 3, [], { round: 'Feb' }).map(({ state }) => state)).toEqual(['held', 'held'])
+    expect(poll(january, 3, [], { round: 'Jan' }).map(({ state }) => state)).toEqual(['held', 'dropped'])
+  })
+
+  test('is not overwritten by an older run', () => {
+    const newer = poll([], 2, [held(requestFor('a', 7))])
+    expect([poll(newer, 1, [requestFor('a', 5)]), poll(newer, 1, []), fail(newer, 1, [requestFor('a', 5)])]).toEqual([newer, newer, newer])
+  })
+
+  test('opens a dismissed row again while it is listed, but not when it leaves', () => {
+    const dismissed = dismiss(poll([], 1, [held(requestFor('a', 5))]))
+    expect(summarize(poll(dismissed, 2, [held(requestFor('a', 5))]))).toEqual(['a 5 held safe_short_of_funds own item of run 2'])
+    expect(summarize(poll(dismissed, 2, []))).toEqual(['a 5 dropped row_dropped'])
+  })
+
+  test('keeps a changed row beside its payment, until it matches again', () => {
+    const changed = poll(pay(poll([], 1, [requestFor('a', 5)]), 'a', 5), 2, [held(requestFor('a', 6), 'safe_items_differ')])
+    expect(summarize(changed)).toEqual(['a 5 paid', 'a 6 held safe_items_differ own item of run 2'])
+    expect(summarize(poll(changed, 3, [requestFor('a', 5)]))).toEqual(['a 5 paid'])
+  })
+})
+
+describe('a failed report', () => {
+  const requests = [requestFor('a', 1), requestFor('b', 4100), requestFor('c', 900)]
+  const failed = fail(poll([], 1, requests), 1, requests)
+
+  test('keeps only the payments that the list still has unchanged', () => {
+    expect(summarize(poll(failed, 2, [requestFor('a', 1), requestFor('b', 410)]))).toEqual([
+      'a 1 due safe_not_granted report of run 1',
+      'b 410 due safe_not_granted own item of run 2',
+      'c 900 dropped row_dropped own item of run 2',
+    ])
+  })
+
+  test('that an outsider delivers after a correction leaves the corrected row open', () => {
+    const corrected = poll(failed, 2, [held(requestFor('b', 410))]).filter(({ id }) => id === 'b')
+    expect(summarize(pay(corrected, 'b', 4100))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])
+  })
+
+  test('is followed by its retry, which finds the same rows', () => {
+    expect(summarize(fail(failed, 2, requests, { isPolled: false }))).toEqual(summarize(failed).map((row) => row.replace('run 1', 'run 2')))
+  })
+
+  test('stands for an id from state that was paid before, but for no other paid id', () => {
+    const paid = pay([], 'a', 1, { id: 'a' })
+    expect(fail(paid, 2, [requestFor('a', 1)])).toEqual(paid)
+    const reused = fail(paid, 2, [requestFor('a', 1)], { hasReusedIds: true, isPolled: false })
+    expect(summarize(pay(reused, 'a', 1))).toEqual(['a 1 held safe_not_granted report of run 2', 'a 1 paid'])
+  })
+
+  test('has a row for each call without an id', () => {
+    expect(fail(fail([], 1, [requestFor(undefined, 5)]), 2, [requestFor(undefined, 5)])).toHaveLength(2)
+  })
+})
+
+describe('the chain', () => {
+  test('settles only the message whose calls were made', () => {
+    const both = receive(receive([], 1, [held(requestFor('a', 5))]), 2, [held(requestFor('a', 6))])
+    expect(summarize(pay(both, 'a', 6))).toEqual(['a 5 held safe_items_differ own item of run 1', 'a 6 paid'])
+    expect(summarize(pay(both, 'a', undefined))).toEqual(['a marked_done'])
+  })
+
+  test('adds a delivery to a paid row, and a later mark does not take the payment back', () => {
+    const transfers = [{ asset: PAYEE, to: PAYEE, amount: '5', decimals: 0 }]
+    const paid = pay(pay([], 'a', 5), 'a', 5, { transfers, txHash: '0xaa' })
+    const marked = applyDone(JOB, paid, [{ key: keyOf('a'), record: { ...recordFor(5), callsHash: recordFor().callsHash } }], 100)
+    expect(marked).toMatchObject([{ state: 'paid', transfers, txHash: '0xaa', doneMs: 9_000, callsHash: recordFor(5).callsHash }])
+  })
+
+  test('records a payment without an id once', () => {
+    const call = { txHash: '0xaa', logIndex: 3, doneMs: 7, transfers: [] }
+    expect(applyDone(JOB, applyDone(JOB, [], [call], 1), [call, { ...call, logIndex: 4 }], 2)).toHaveLength(2)
+  })
+
+  test('alone marks a row as paid, no run takes that back, and no listed debt disappears', () => {
+    const request = fc.tuple(fc.constantFrom('a', 'b'), fc.constantFrom(1, 2)).map(([id, amount]) => requestFor(id, amount))
+    const step = fc.record({ kind: fc.constantFrom('due', 'held', 'fail', 'pay'), request })
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
+        const [chain, listed] = [new Map(), new Map()]
+        let rows = []
+        for (const [at, { kind, request }] of steps.entries()) {
+          const { id, transfers } = request
+          const amount = Number(transfers[0].amount)
+          if (kind === 'pay') rows = pay(rows, id, chain.set(id, chain.get(id) ?? amount).get(id), { id })
+          else if (kind === 'fail') rows = fail(poll(rows, at + 1, [request]), at + 1, [request])
+          else rows = poll(rows, at + 1, [kind === 'held' && chain.get(id) !== amount ? held(request) : request])
+          if (kind !== 'pay') listed.set(id, amount)
+          expect(new Set(rows.filter(isDone).map((row) => row.id))).toEqual(new Set(chain.keys()))
+          const owed = [...listed].filter(([one, last]) => chain.get(one) !== last).map((entry) => entry.join(' '))
+          const unpaid = rows.filter((row) => !isDone(row)).map((row) => `${row.id} ${row.transfers[0].amount}`)
+          expect(unpaid.sort()).toEqual(owed.sort())
+        }
+      }),
+    )
+  })
+})
+
+test('the rows of a removed job stop waiting for funds, except one that a run is paying', () => {
+  const rows = poll(poll([], 1, [held(requestFor('a', 5)), requestFor('b', 6)]), 2, [held(requestFor('a', 5)), requestFor('b', 6)])
+  expect(summarize(applyJobRemoval(rows, new Set([runOf(2).id]), 3))).toEqual(['a 5 dropped job_removed own item of run 1', 'b 6 due'])
+  expect(summarize(applyJobRemoval(rows, NONE, 3))[1]).toBe('b 6 dropped job_removed own item of run 2')
+})
+
+test('a held row is reported once for each cause, by its own run first', () => {
+  const [first, second] = [runOf(1).id, runOf(2).id]
+  const [row] = poll([], 1, [held(requestFor('a', 5))])
+  const reported = withReport(row, row.cause, first)
+  expect([
+    isHeldRowUnreported(row, second, new Set([first])),
+    isHeldRowUnreported(row, second, NONE),
+    isHeldRowUnreported(reported, first, NONE),
+    isHeldRowUnreported(reported, second, NONE),
+    isHeldRowUnreported({ ...reported, cause: 'safe_over_allowance' }, second, NONE),
+    isHeldRowUnreported({ ...reported, cause: 'unread' }, second, NONE),
+    isHeldRowUnreported({ ...row, state: 'due' }, second, NONE),
+  ]).toEqual([false, true, true, false, true, false, false])
+})
