@@ -1,9 +1,9 @@
 import { type Hex, hexToBigInt, zeroHash } from 'viem'
 import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
-import { newPayment, type Payment, type PaymentJob, type Transfer, withOwnItem } from './payment'
+import { isOwnItem, newPayment, type Payment, type PaymentJob, type Transfer, withOwnItem } from './payment'
 import { PaymentRows } from './payment-rows'
 import { paidOtherwise } from './texts'
-import { CHANGED } from './variants'
+import { CHANGED, reusedVariantOf } from './variants'
 
 /** What is known of the delivery that has made a payment. A part that is absent keeps its stored value. */
 interface Delivery {
@@ -74,7 +74,9 @@ function settleId(job: PaymentJob, rows: PaymentRows, done: DoneId, atMs: number
   }
   for (const row of unpaid) {
     const wasListedAfterPayment = row.variant !== '' && row.variant !== row.callsHash
-    if (wasListedAfterPayment && !isMarkedDone(record)) continue
+    // The item of a list’s row advises a mark, whereas a single payment’s id may have been marked for other work.
+    const outlivesMark = row.variant === reusedVariantOf(row) && !isOwnItem(row)
+    if (wasListedAfterPayment && (outlivesMark || !isMarkedDone(record))) continue
     const isSettled = isMarkedDone(record) || row.callsHash === null || row.callsHash === record.callsHash
     const isExplained = row.variant !== '' && row.cause === 'safe_items_differ'
     if (isSettled) rows.delete(row)

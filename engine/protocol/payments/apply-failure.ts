@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { type Hold, hasId, isInFlight, newPayment, type Payment, type PaymentRequest } from './payment'
 import { PaymentRows } from './payment-rows'
 import { reasonOf } from './texts'
-import { variantOf } from './variants'
+import { reusedVariantOf, variantOf } from './variants'
 
 /** A stored open item, such as a report that has failed or a missed payday, with the payments that it stands for. */
 export interface Failure {
@@ -10,7 +10,7 @@ export interface Failure {
   item: Hold & { slot: number }
   isPolled: boolean
   requests: readonly PaymentRequest[]
-  /** Whether the ids come from the workflow’s state, so that an earlier payment with the same calls was for other work. */
+  /** Whether the ids come from the workflow’s state, and were skipped because other work has used them. */
   hasReusedIds?: boolean
   atMs: number
 }
@@ -53,8 +53,8 @@ export function applyFailure(stored: readonly Payment[], activeRuns: ReadonlySet
 /** Returns undefined if a final block has settled the request. A call that is signed again finds the row of its first attempt by its calls. */
 function variantOfId(rows: PaymentRows, { key, callsHash }: PaymentRequest, { isPolled, hasReusedIds }: Failure): string | undefined {
   const done = rows.done(key)
-  const isPaidAsListed = callsHash === null || (done?.callsHash === callsHash && !hasReusedIds)
-  if (done && (done.state === 'marked_done' || isPaidAsListed)) return undefined
+  if (done && hasReusedIds) return reusedVariantOf({ callsHash })
+  if (done && (done.state === 'marked_done' || callsHash === null || done.callsHash === callsHash)) return undefined
   const same = rows.unpaid(key).find((row) => row.callsHash === callsHash)
   return same?.variant ?? variantOf({ callsHash, isPolled }, done)
 }

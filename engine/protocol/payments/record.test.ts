@@ -106,6 +106,8 @@ describe('a failed report', () => {
     expect(fail(paid, 2, [requestFor('a', 1)])).toEqual(paid)
     const reused = fail(paid, 2, [requestFor('a', 1)], { hasReusedIds: true, isPolled: false })
     expect(summarize(pay(reused, 'a', 1))).toEqual(['a 1 held safe_not_granted report of run 2', 'a 1 paid'])
+    const marked = fail(pay([], 'a', undefined), 2, [requestFor('a', 1)], { hasReusedIds: true })
+    expect(summarize(pay(marked, 'a', undefined))).toEqual(['a 1 held safe_not_granted report of run 2', 'a marked_done'])
   })
 
   test('has a row for each call without an id', () => {

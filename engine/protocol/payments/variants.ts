@@ -12,12 +12,14 @@ const NO_CALLS = hashCalls([])
 /** Names a request by its calls. */
 export const contentOf = ({ callsHash }: Pick<Payment, 'callsHash'>): Hex => callsHash ?? NO_CALLS
 
+/** New work whose id comes from the workflow’s state and was used before. The earlier payment, or mark, does not settle it. */
+export const reusedVariantOf = (request: Pick<Payment, 'callsHash'>): string => `${contentOf(request)}-reused`
+
 /** Returns the variant of an unpaid request with an id. `used` has the hash of the calls that the id was paid with, if it is used. */
 export function variantOf(request: Pick<Payment, 'callsHash' | 'isPolled'>, used: Pick<Payment, 'callsHash'> | undefined): string {
   if (request.isPolled) return used ? CHANGED : ''
   const content = contentOf(request)
-  // An id from the workflow’s state can be given to new work with the same calls, which the earlier payment does not settle.
-  if (used?.callsHash === content) return `${content}-reused`
+  if (used?.callsHash === content) return reusedVariantOf(request)
   // Another message may use this id for other calls. An invalid row has none, so any payment of its id settles it.
   return used || request.callsHash !== null ? content : ''
 }

@@ -19,7 +19,7 @@ async function check(row, store = {}, gaps = []) {
   const save = async (_, result) => (stored = result)
   const duePaydays = vi.fn().mockResolvedValueOnce([row]).mockResolvedValue([])
   const log = vi.fn()
-  const standIn = { duePaydays, savePayday: save, splitPaydays: save, run: async () => null, itemState: async () => null, ...store }
+  const standIn = { duePaydays, savePayday: save, splitPaydays: save, run: async () => null, ...store }
   await checkPaydays({ store: standIn, clock: { nowMs: () => 0 }, gaps, log })
   expect(log.mock.calls).toEqual([])
   return stored

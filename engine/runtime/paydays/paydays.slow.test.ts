@@ -91,6 +91,10 @@ test('each declared payday is paid once or is an open item, whatever kept it fro
   await expect(job.queue.act('run')).rejects.toMatchObject({ code: 'run_needs_schedule' })
   await job.payday('0')
   const { dueMs } = await job.payday(undefined)
+  await job.items()
+  expect(await query(`select id, state, cause from payment where deployment_id = $1`, [job.queue.id])).toEqual([
+    { id: new Date(dueMs).toISOString(), state: 'held', cause: 'payday_missed' },
+  ])
   await job.queue.act('pause')
   await pass(HOUR_MS)
   await job.queue.act('resume')

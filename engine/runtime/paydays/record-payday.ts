@@ -15,9 +15,9 @@ export async function recordMissedPayday(
 ): Promise<void> {
   if (!missed) return
   const { item } = missed
-  const [run, stored] = await Promise.all([deps.store.run(runId), deps.store.itemState(runId, item.slot)])
+  const run = await deps.store.run(runId)
   // Times with the same id share the item of the first one.
-  if (!run || stored?.closedAs !== null) return
+  if (!run || (await deps.store.itemState(runId, item.slot))?.closedAs !== null) return
   const time = new Date(paydayMs).toISOString()
   const timeKey = keccak256(stringToBytes(time))
   for (const { account, keys = [zeroHash] } of unpaid) {

@@ -60,11 +60,12 @@ export async function recordReports(
       const item = openItems.find(({ slot }) => slot === report.slot.report.slot)
       if (!item) continue
       const { review } = report.slot
+      const hasReusedIds = hasStateIds && review?.mismatch !== undefined
       const requests = requestsOf(report, names).filter(({ key }, index) => {
         const record = records.get(key)
-        return (review?.open.includes(index) ?? true) && !(record?.isFinal && isMarkedDone(record))
+        const isWaived = record?.isFinal && isMarkedDone(record) && !hasReusedIds
+        return (review?.open.includes(index) ?? true) && !isWaived
       })
-      const hasReusedIds = hasStateIds && review?.mismatch !== undefined
       const hasPayments = await recordFailure(deps, job, { run, item, isPolled, requests, hasReusedIds })
       if (!hasPayments && isKeyed(report.batch)) needless.add(item.slot)
     }
