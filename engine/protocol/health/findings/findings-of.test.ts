@@ -40,7 +40,7 @@ const held = { node: 'limit', name: 'ETH', value: '90', reference: '50', sinceMs
 const unfinished = {
   failures,
   heldValues: [held],
-  openItems: { count: 1, oldestMs: ago(90) },
+  openItems: [{ cause: 'delivery_reverted', count: 1, oldestMs: ago(90) }],
   isEngineUp: false,
   ...checked('relayer_low'),
 }
@@ -150,7 +150,8 @@ test.each([
 
 test('open items offer the fix of failed runs only if they began together', () => {
   const fix = { kind: 'test_safe' }
-  const fixOf = (oldestMs: number) => found({ failures, details: { explained: { fix } }, openItems: { count: 1, oldestMs } })[1].fix
+  const fixOf = (oldestMs: number) =>
+    found({ failures, details: { explained: { fix }, firstOpenItems: [] }, openItems: [{ cause: 'unknown', count: 1, oldestMs }] })[1].fix
   expect([ago(8), ago(90)].map(fixOf)).toEqual([fix, undefined])
 })
 
@@ -181,4 +182,14 @@ test('the API hides a deployment’s subjects, and names outside ASCII get diffe
   expect([deploymentSubjectOf('delay'), '(feed) eth'].map(publicSubjectOf)).toEqual(['', '(feed) eth'])
   expect(['', '(feed) eth'].map(cardOf)).toEqual(['finding-runs', 'finding-feed-eth'])
   expect(cardOf('金')).not.toBe(cardOf('銀'))
+})
+
+test('a short Safe leads the card of the items that wait for it, and the released problem still names the open items', () => {
+  const short = { cause: 'safe_short_of_funds', subject: '(open items) safe_short_of_funds', message: 'A Safe is short.' }
+  const { findings, problem } = health({ checked: [short], openItems: [{ cause: 'safe_short_of_funds', count: 5, oldestMs: ago(9) }] })
+  expect(findings).toMatchObject([
+    { cause: 'safe_short_of_funds', isSymptom: false },
+    { cause: 'open_items', isSymptom: true, card: findings[0].card },
+  ])
+  expect(problem).toMatchObject({ cause: 'open_items', sinceMs: ago(9) })
 })
