@@ -296,6 +296,10 @@ describe('replies behind a secret', () => {
     })
     const item = { runId: keyed.run, slot: -1, deploymentId: keyed.deployment, runNumber: 1, kind: 'trigger', openedMs: 1 }
     await db.openItem.create({ data: { ...item, reason: quoted, remedy: quoted } })
+    const row = { deploymentId: keyed.deployment, chain: 'eip155:31337', safe: '0x01', job: '0x02', key: '0x03', variant: '' }
+    const texts = { id: quoted, round: quoted, description: quoted, reason: quoted, remedy: quoted }
+    await db.payment.create({ data: { ...row, ...texts, state: 'held', isPolled: true, reportedBy: {}, createdMs: 1 } })
+    expect(await (await ada.send('downloadStatement', about('downloadStatement', keyed))).text()).toContain(quoted)
     const queued = { id: `0x${'9e'.repeat(32)}`, number: 0, deploymentId: keyed.deployment, version: 1, triggerKey: 'queued', input: {} }
     await db.run.create({ data: { ...queued, dueMs: 1, createdMs: 1, epoch: 0, status: 'due', turn: 'active', reason: quoted } })
     expect(await ada.does('getDeployment', about('getDeployment', keyed))).toMatchObject({ firstQueuedRun: { reason: quoted } })

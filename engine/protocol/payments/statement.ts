@@ -3,7 +3,7 @@
 import * as z from 'zod'
 
 export const statementStateSchema = z.enum(['paid', 'marked_done', 'being_paid', 'not_paid', 'left_list', 'dismissed'])
-export type StatementState = z.output<typeof statementStateSchema>
+type StatementState = z.output<typeof statementStateSchema>
 
 export const STATE_NAMES: Readonly<Record<StatementState, string>> = {
   paid: 'Paid',
@@ -25,7 +25,7 @@ export interface Period {
 }
 
 /** A period as people name it: a month such as `2027-01`, or its first and last day. */
-export interface NamedPeriod {
+interface NamedPeriod {
   month?: string | undefined
   from?: string | undefined
   to?: string | undefined

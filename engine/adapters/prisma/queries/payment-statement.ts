@@ -8,7 +8,7 @@ import { EXPIRY_MS, PAYING_VERSIONS } from '../stores/payment-scan-store'
 type Reader = Pick<Transaction, '$queryRaw'>
 
 /** The payments of one deployment whose date is in a period. */
-export interface StatementScope extends Period {
+interface StatementScope extends Period {
   deployment: string
 }
 
