@@ -30,23 +30,23 @@ export function PaymentTable({ list, chains }: { list: PaymentList; chains: read
   const round: Column<Row> = {
     id: 'round',
     head: texts.columns.round,
-    className: 'wrap-anywhere',
+    className: 'wrap-anywhere min-w-24',
     cell: (row) => inOneLine(row.round ?? ''),
   }
   const columns: Column<Row>[] = [
     { id: 'date', head: texts.columns.date, cell: dateOf },
     { id: 'id', head: texts.columns.id, className: 'min-w-28 max-w-72', cell: idOf },
     ...(rows.some((row) => row.round !== null) ? [round] : []),
-    { id: 'transfer', head: texts.columns.transfer, className: 'min-w-64', cell: (row) => <Transfers payment={row} /> },
-    { id: 'state', head: texts.columns.state, className: 'max-w-96 md:pl-6', cell: (row) => <State payment={row} /> },
+    { id: 'transfer', head: texts.columns.transfer, className: 'min-w-64 pr-8', cell: (row) => <Transfers payment={row} /> },
+    { id: 'state', head: texts.columns.state, className: 'min-w-56 max-w-96', cell: (row) => <State payment={row} /> },
     { id: 'transaction', head: texts.columns.transaction, className: 'whitespace-nowrap', cell: transactionOf },
   ]
   return (
     <>
-      <div className="border-line border-t max-md:hidden">
+      <div className="border-line border-t max-lg:hidden">
         <Table caption={texts.title} columns={columns} rows={rows} rowKey={({ position }) => String(position)} />
       </div>
-      <ul aria-label={texts.title} className="text-xs md:hidden">
+      <ul aria-label={texts.title} className="text-xs lg:hidden">
         {rows.map((row) => (
           <li key={row.position} className="flex flex-col gap-1 border-line border-t px-4 py-3">
             <div className="font-medium">{idOf(row)}</div>
@@ -69,7 +69,7 @@ function PaymentId({ payment: { id, idHash }, isWithheld }: { payment: ListedPay
   if (idHash === null) return <span className="text-ink-3">{texts.noId}</span>
   return (
     <>
-      <MonoId id={idHash} />
+      <MonoId id={idHash} className="whitespace-nowrap" />
       <span className="block text-ink-3">{texts.hashOnly}</span>
     </>
   )
@@ -78,7 +78,7 @@ function PaymentId({ payment: { id, idHash }, isWithheld }: { payment: ListedPay
 function Transfers({ payment }: { payment: ListedPayment }) {
   return payment.transfers?.map((transfer, position) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a payment may have two equal transfers, and their order is fixed
-    <div key={position} className="flex items-center justify-between gap-4 text-right">
+    <div key={position} className="flex items-center justify-between gap-x-4 text-right max-lg:flex-wrap lg:whitespace-nowrap">
       <MonoId id={transfer.recipient} head={8} tail={6} className="shrink-0" />
       <Amount of={transfer} />
     </div>
