@@ -119,8 +119,8 @@ test('a later run reports a row whose run missed its quorum, and each new kind o
   await job.setUp()
   await job.fund('0.1')
   const refusing = vi.spyOn(deps, 'recover')
-  const save = deps.store.saveRowItems
-  vi.spyOn(deps.store, 'saveRowItems').mockImplementationOnce((...args) => {
+  const save = deps.store.changePayments
+  vi.spyOn(deps.store, 'changePayments').mockImplementationOnce((...args) => {
     refusing.mockReturnValue(job.account.safe)
     return save(...args)
   })
@@ -143,9 +143,33 @@ test('a later run reports a row whose run missed its quorum, and each new kind o
   expect(messages).toHaveLength(2)
 
   // A reason that was never reported is outdated once the row is paid.
-  await payments.query('update open_item set reported_by = null where run_id = $1', [run.id])
+  await payments.query(`update payment set reported_by = '{}' where item_run_id = $1`, [run.id])
   await job.run({ 1: '0.1' })
   expect(messages.slice(2)).toEqual(['Paid 0.1 ETH for 1 item: 1. Allowance left: 9.9 of 10 ETH.'])
+})
+
+test.each([
+  ['with an id', { id: 'rent-1' }],
+  ['without an id', {}],
+])('the summary of a single payment %s that has failed says what the Safe lacks', async (_, $inputs) => {
+  const safe = await openSafe(payments.url)
+  const calls = [{ action: 'pay', allowance: '10', to: payeeOf(1), amount: '2' }]
+  const graph = graphOf(
+    {
+      start: ['manual@1'],
+      pay: ['safe-calls@2', { safe: safe.address, job: 'rent', calls, $inputs }],
+      tell: ['notify@6', { url: receiver.origin, message: '{{summary}}' }],
+    },
+    ['start.run > pay.run', 'pay.summary > tell.summary'],
+  )
+  const job = await payments.deploy(safe, graph, [])
+  await job.setUp()
+  await minerOf(payments.url).setBalance({ address: safe.address, value: parseEther('0.5') })
+  const run = await job.start()
+  await job.until(run, ({ events }) => events.some(({ type }) => type === 'settlement.failed'))
+  await payments.expire()
+  await job.until(run, () => messages.length > 0, true)
+  expect(messages).toEqual([expect.stringContaining('The Safe needs 1.5 ETH more.')])
 })
 
 test('an extra run may repeat work unless every call has a lasting id and every message waits for one', () => {
