@@ -18,13 +18,10 @@ type AnchorCall = Delivery & { payload: Hex; validUntil: bigint; bundle?: Hex }
 type LoggedDelivery = Delivery & { anchor: Hex; hash: Hex }
 
 /**
- * Reads the payload that the transaction `hash` has delivered. Returns null if the node lacks the transaction, or its calldata does not show it.
+ * Reads the call that the transaction `hash` has delivered, and whether that transaction called the anchor itself. Only then does its calldata
+ * prove the payload. Returns null if the node lacks the transaction, or its calldata does not show the call.
  * @throws {Fault} `chain_unreachable`.
  */
-export const readDeliveredCall = async (chain: Pick<Chain, 'transaction'>, event: LoggedDelivery): Promise<Hex | null> =>
-  (await readDeliveryCalldata(chain, event))?.payload ?? null
-
-/** Like `readDeliveredCall`, and also says whether the transaction called the anchor itself. Only then does its calldata prove the payload. */
 export async function readDeliveryCalldata(chain: Pick<Chain, 'transaction'>, event: LoggedDelivery) {
   const transaction = await chain.transaction(event.hash).catch((error: unknown) => {
     if (isPrunedHistoryError(Fault.from(error))) return null
