@@ -18,9 +18,15 @@ const texts = {
 }
 
 const COLUMNS: Column<NewPayments['rows'][number]>[] = [
-  { id: 'id', head: 'Id', className: '[overflow-wrap:anywhere]', cell: ({ id }) => id },
-  { id: 'to', head: 'Recipient', cell: ({ recipients }) => recipients.map((to) => <MonoId key={to} id={to} />) },
-  { id: 'amount', head: 'Amount', numeric: true, cell: ({ amount }) => amount },
+  { id: 'id', head: 'Id', className: 'min-w-20', cell: ({ id }) => id },
+  {
+    id: 'to',
+    head: 'Recipient',
+    className: 'whitespace-nowrap',
+    cell: ({ recipients }) => recipients.map((to) => <MonoId key={to} id={to} />),
+  },
+  // A token without a symbol is named by its address, so an amount must be able to wrap.
+  { id: 'amount', head: 'Amount', numeric: true, cell: ({ amount }) => <span className="whitespace-normal">{amount}</span> },
 ]
 
 type Answer = { lists: NewPayments[] } | { problem: string }
@@ -52,7 +58,7 @@ export function NewPaymentsSection({ was, now }: Record<'was' | 'now', BundleCon
   )
   return (
     <SheetSection title={texts.title} hint={retryButton}>
-      <div aria-live="polite" className="flex flex-col gap-2 text-xs">
+      <div aria-live="polite" className="flex flex-col gap-2 text-xs [overflow-wrap:anywhere]">
         {!answer && <ToneText tone="run">{texts.loading}</ToneText>}
         {answer && 'problem' in answer && <ToneText tone="warn">{`${texts.unknown(answer.problem)} ${texts.checkByHand}`}</ToneText>}
         {answer && 'lists' in answer && answer.lists.map((list) => <ListRows key={list.node} list={list} />)}
