@@ -92,7 +92,7 @@ test('a keeper whose call starts to revert turns red, alerts its owner, spends n
     await expect
       .poll(alerts)
       .toEqual([expect.stringMatching(/^Alert: Vault keeper\nAccepted work was not carried out.*reverted: “vault is locked”/)])
-    expect((await alerts())[0].split('\n').at(-1)).toBe(`${url}#finding-open-items`)
+    expect((await alerts())[0].split('\n').at(-1)).toBe(`${url}#finding-open-items-delivery_reverted`)
     await expect(main.locator('#finding-open-items')).toContainText('vault is locked')
     expect(await vault.settlements(id)).toBe(1)
   })

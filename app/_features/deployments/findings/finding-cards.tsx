@@ -20,7 +20,7 @@ export function FindingCards(props: Omit<ActionContext, 'isAdmin'>) {
   ))
 }
 
-/** The alerts of releases up to 0.5.0 link to this fragment. */
+/** The id of the open items’ card, whatever their causes. The alerts of releases up to 0.5.0 link to it. */
 const OPEN_ITEMS_ANCHOR = 'finding-open-items'
 
 function FindingCard({ context, ...group }: FindingGroup & { context: ActionContext }) {
@@ -35,7 +35,7 @@ function FindingCard({ context, ...group }: FindingGroup & { context: ActionCont
   const isSettings = first.cause === 'settings_lost'
   const { button, step = remedy } = actionOf(first, context) ?? {}
   const card: NoticeProps = {
-    anchors: [...all.map((finding) => finding.card), ...(isOfOpenItems(first) ? [OPEN_ITEMS_ANCHOR] : [])],
+    anchors: [...(isOfOpenItems(first) ? [OPEN_ITEMS_ANCHOR] : []), ...all.map((finding) => finding.card)],
     tone: all.some(({ level }) => level === 'failing') ? 'bad' : all.every(({ level }) => level === 'advice') ? 'neutral' : 'warn',
     headline,
     text: [others.length > 0 && texts.more(others.length), harm, step].filter(Boolean).join(' '),

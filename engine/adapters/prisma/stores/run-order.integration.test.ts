@@ -374,7 +374,7 @@ test('the activity has the controllers, the checked problems, the oldest failing
     client.query('update deployment_version set signed_act = $2 where deployment_id = $1', [id, { act: { terms } }])
   await setTerms({})
   expect(await store.deploymentActivity([id])).toMatchObject([
-    { controlledChains: [], needsEnclaves: false, checked: [], retryingSinceMs: null, openItems: null, repeatFromMs: null },
+    { controlledChains: [], needsEnclaves: false, checked: [], retryingSinceMs: null, openItems: [], repeatFromMs: null },
   ])
   const chains = { 'eip155:1': { controller: zeroAddress }, 'eip155:2': { controller: `0x${'01'.repeat(20)}` }, 'eip155:3': {} }
   await setTerms({ chains, enclave: {} })
@@ -391,7 +391,7 @@ test('the activity has the controllers, the checked problems, the oldest failing
       needsEnclaves: true,
       checked: [problem],
       retryingSinceMs: 28,
-      openItems: { count: 2, oldestMs: 7 },
+      openItems: [{ cause: 'unknown', count: 2, oldestMs: 7 }],
       repeatFromMs: 5_000,
     },
   ])
