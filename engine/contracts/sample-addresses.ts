@@ -1,5 +1,3 @@
-import { TEST_TOKEN_ADDRESS } from '../../bricks/kit/safe/test-token'
-
 /** The only chain on which the sample consumers can be created. */
 export const SAMPLE_CONSUMERS_CHAIN = 'eip155:31337'
 
@@ -42,7 +40,7 @@ export const SAMPLE_JOB_ID = '5a3b1e0c7d2f4e6a8b9c0d1e2f3a4b5c'
 export const SAMPLE_CRE_WORKFLOW = { name: 'sample-price', owner: '0x1111111111111111111111111111111111111111' } as const
 
 /** The token that test Safes pay on the local chain. It gets its code with the first of them. */
-export const TEST_TOKEN = { address: TEST_TOKEN_ADDRESS, decimals: 6 } as const
+export const TEST_TOKEN = { address: '0x0000000000000000000000000000000000001234', decimals: 6 } as const
 
 /** Returns the address of a test Safe, by a number of 32 bits. The templates name number 0. Nobody can have a key or a contract there. */
 export const testSafeAddress = (n: number): `0x${string}` => `0x${n.toString(16).padStart(36, '0')}5afe`

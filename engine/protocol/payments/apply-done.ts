@@ -27,6 +27,9 @@ export interface DoneCall extends Delivery {
   doneMs: number
 }
 
+/** Names the row of a payment without an id. */
+export const rowOfCall = ({ txHash, logIndex }: DoneCall) => ({ key: zeroHash, variant: `${txHash}/${logIndex}` })
+
 /**
  * Records what final blocks show. It is the only way to the states `paid` and `marked_done`, and can be repeated. An unpaid request for other
  * calls than were made is not settled by them, and stays as an open item.
@@ -36,8 +39,8 @@ export function applyDone(job: PaymentJob, stored: readonly Payment[], done: rea
   for (const one of done) {
     if ('record' in one) settleId(job, rows, one, atMs)
     else {
-      const variant = `${one.txHash}/${one.logIndex}`
-      const row = rows.get(zeroHash, variant) ?? newPayment(zeroHash, variant, atMs)
+      const { key, variant } = rowOfCall(one)
+      const row = rows.get(key, variant) ?? newPayment(key, variant, atMs)
       rows.set(withDelivery({ ...row, state: 'paid', doneMs: one.doneMs }, one))
     }
   }

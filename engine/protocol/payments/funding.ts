@@ -4,11 +4,9 @@ import type { Hex } from 'viem'
 import type { SettleAccount } from '../../../bricks/kit'
 import type { PermittedCall } from '../../../bricks/kit/definition/account'
 import { groupBy } from '../agree/group-by'
+import { SHORT_OF_FUNDS } from '../settle/safe-batch/short-of-funds'
 import { UNREAD } from './claim-reports'
 import { FIRST_OWN_SLOT, type Payment, type Transfer } from './payment'
-
-/** The cause of a payment that waits for funds. */
-export const SHORT_OF_FUNDS = 'safe_short_of_funds'
 
 /** A payment that will take funds from a Safe. */
 export interface Debt {

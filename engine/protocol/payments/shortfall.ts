@@ -1,4 +1,5 @@
 import { formatUnits, type Hex } from 'viem'
+import { askForFunds } from '../settle/safe-batch/short-of-funds'
 import type { Bounds } from './funding'
 
 /** What a Safe holds and lacks of one asset. `unit` follows an amount in a sentence, as “ETH” does. */
@@ -44,7 +45,7 @@ export function shortfallOf(assets: readonly AssetFunds[]): Shortfall {
 /** Tells the owner what to send. */
 export function describeShortfall({ state, amount, balance }: Shortfall, safe: Hex): string {
   if (state === 'funded') return 'The Safe has been funded since. Do not send the amount again.'
-  if (state === 'short') return `The Safe needs ${amount} more. Send that to ${safe}.`
+  if (state === 'short') return askForFunds(amount, safe)
   const holding = balance === undefined ? 'Its balance could not be read.' : `It holds ${balance}.`
   return `The Safe may lack ${amount}. ${holding} Send anything that is still missing to ${safe}.`
 }

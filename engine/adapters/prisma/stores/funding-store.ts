@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
-import { SHORT_OF_FUNDS } from '../../../protocol/payments/funding'
 import { paymentSchema } from '../../../protocol/payments/payment'
+import { SHORT_OF_FUNDS } from '../../../protocol/settle/safe-batch/short-of-funds'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
 

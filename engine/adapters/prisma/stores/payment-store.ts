@@ -9,13 +9,16 @@ import { hex } from '../column-schemas'
 /** Returns the new rows, given the stored ones. `activeRuns` are the runs of unpaid rows that have not ended. A row that is left out is deleted. */
 export type PaymentChange = (stored: readonly Payment[], activeRuns: ReadonlySet<Hex>) => Payment[]
 
+/** A paid or marked row: an id’s key, or the key and the variant of a payment without an id. */
+type DoneRow = Hex | Pick<Payment, 'key' | 'variant'>
+
 /** Keeps the record of payments. The rules that change it are pure functions in `protocol/payments`. */
 export interface PaymentStore {
   /**
-   * Changes a job’s unpaid rows, and its rows with these `keys`, in one transaction. The open items that then stand for no payment
+   * Changes a job’s unpaid rows, and these `done` ones, in one transaction. The open items that then stand for no payment
    * are superseded. Returns the new rows.
    */
-  changePayments(job: PaymentJob, keys: readonly Hex[], atMs: number, change: PaymentChange): Promise<Payment[]>
+  changePayments(job: PaymentJob, done: readonly DoneRow[], atMs: number, change: PaymentChange): Promise<Payment[]>
   /** Returns a job’s unpaid rows. */
   unpaidPayments(job: PaymentJob): Promise<Payment[]>
   /** Returns all of a job’s rows. */
@@ -38,10 +41,14 @@ const storable = (value: unknown): unknown => (typeof value === 'string' ? value
 const isOfJob = ({ deployment, chain, safe, job }: PaymentJob) =>
   Prisma.sql`deployment_id = ${deployment} and chain = ${chain} and safe = ${safe} and job = ${job}`
 
-async function loadRows(db: Transaction, job: PaymentJob, keys: readonly Hex[]): Promise<Payment[]> {
+const isAmong = (rows: readonly Pick<Payment, 'key' | 'variant'>[]) =>
+  Prisma.sql`(key, variant) in (select * from unnest(${rows.map(({ key }) => key)}::text[], ${rows.map(({ variant }) => variant)}::text[]))`
+
+async function loadRows(db: Transaction, job: PaymentJob, done: readonly DoneRow[]): Promise<Payment[]> {
+  const wanted = done.map((row) => (typeof row === 'string' ? { key: row, variant: '' } : row))
   const rows = await db.$queryRaw`select to_jsonb(p) as row from (
       select * from payment where ${isOfJob(job)} and done_ms is null
-      union all select * from payment where ${isOfJob(job)} and done_ms is not null and key = any(${keys}::text[])) p
+      union all select * from payment where ${isOfJob(job)} and done_ms is not null and ${isAmong(wanted)}) p
     order by item_run_number, item_slot, key, variant`
   return parseRows(rows)
 }
@@ -79,9 +86,7 @@ async function saveRows(tx: Transaction, job: PaymentJob, stored: readonly Payme
   const after = new Map(rows.map((row) => [rowIdOf(row), row]))
   const outdated = stored.filter((row) => !isDeepStrictEqual(row, after.get(rowIdOf(row))))
   const added = rows.filter((row) => !isDeepStrictEqual(row, before.get(rowIdOf(row))))
-  if (outdated.length > 0)
-    await tx.$executeRaw`delete from payment where ${isOfJob(job)} and (key, variant) in (
-      select * from unnest(${outdated.map(({ key }) => key)}::text[], ${outdated.map(({ variant }) => variant)}::text[]))`
+  if (outdated.length > 0) await tx.$executeRaw`delete from payment where ${isOfJob(job)} and ${isAmong(outdated)}`
   if (added.length === 0) return
   const { deployment: deployment_id, chain, safe } = job
   const records = added.map((row) => ({
@@ -104,10 +109,10 @@ const supersedeEmptyItems = (tx: Transaction, job: PaymentJob, atMs: number) => 
 
 /** Implements `PaymentStore` in Postgres. */
 export const createPaymentStore = (db: Database): PaymentStore => ({
-  changePayments: (job, keys, atMs, change) =>
+  changePayments: (job, done, atMs, change) =>
     db.$transaction(async (tx) => {
       await tx.$executeRaw`select lock_payments(${job.deployment})`
-      const stored = await loadRows(tx, job, keys)
+      const stored = await loadRows(tx, job, done)
       const rows = await withSlots(tx, change(stored, await findActiveRuns(tx, stored)))
       await saveRows(tx, job, stored, rows)
       await supersedeEmptyItems(tx, job, atMs)

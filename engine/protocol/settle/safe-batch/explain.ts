@@ -5,12 +5,11 @@ import { lowerHex, type SafePayload } from '../../../../bricks/kit/safe/payload'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { isTestSafe } from '../../../contracts/sample-addresses'
-import { SHORT_OF_FUNDS } from '../../payments/funding'
-import { describeShortfall } from '../../payments/shortfall'
 import { symbolOf } from '../profiles/coin-symbols'
 import { decodeRevert, type Revert } from '../revert'
 import type { BatchNames } from './batch'
 import { costOf } from './fit-rows'
+import { askForFunds, SHORT_OF_FUNDS } from './short-of-funds'
 
 interface Explanation {
   code: string
@@ -131,7 +130,7 @@ function causeOfCall(error: CallError, batch: Pick<SafePayload, 'safe' | 'items'
     case 'ShortOfFunds': {
       const [amount, balance] = formatAmounts(names, error.args)
       const cause = `it needs ${amount}, and the Safe has ${balance} left after the calls before it`
-      const remedy = describeShortfall({ state: 'short', amount: formatMissing(names, batch, error.args) }, batch.safe)
+      const remedy = askForFunds(formatMissing(names, batch, error.args), batch.safe)
       return { code: SHORT_OF_FUNDS, cause, remedy }
     }
     case 'CallFailed':

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Problem } from '../../../protocol/health/findings/finding'
 import { openItemsSubjectOf } from '../../../protocol/health/open-items'
-import { SHORT_OF_FUNDS } from '../../../protocol/payments/funding'
+import { SHORT_OF_FUNDS } from '../../../protocol/settle/safe-batch/short-of-funds'
 import { readShortfalls, type SafeShortfall } from '../../runs/safe/read-shortfall'
 import type { Check, HealthDeps } from './check'
 

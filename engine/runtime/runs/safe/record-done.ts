@@ -1,5 +1,4 @@
-import { zeroHash } from 'viem'
-import { applyDone, type DoneCall, type DoneId } from '../../../protocol/payments/apply-done'
+import { applyDone, type DoneCall, type DoneId, rowOfCall } from '../../../protocol/payments/apply-done'
 import type { PaymentJob } from '../../../protocol/payments/payment'
 import type { RuntimeDeps } from '../../deps'
 
@@ -10,6 +9,6 @@ export async function recordDone(
   done: readonly (DoneId | DoneCall)[],
 ): Promise<void> {
   const atMs = clock.nowMs()
-  const keys = new Set(done.map((one) => ('key' in one ? one.key : zeroHash)))
-  await store.changePayments(job, [...keys], atMs, (stored) => applyDone(job, stored, done, atMs))
+  const rows = done.map((one) => ('key' in one ? one.key : rowOfCall(one)))
+  await store.changePayments(job, rows, atMs, (stored) => applyDone(job, stored, done, atMs))
 }

@@ -15,6 +15,7 @@ import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { leaveOutAdvice } from '../../../protocol/settle/safe-batch/explain'
 import type { HeldRow } from '../../../protocol/settle/safe-batch/fit-rows'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
+import { SHORT_OF_FUNDS } from '../../../protocol/settle/safe-batch/short-of-funds'
 import { accountOf } from '../../../workflow/compile/accounts'
 import { accountItemsOf } from '../../../workflow/compile/pay-list/account-items'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
@@ -48,7 +49,7 @@ export async function recordList(deps: Deps, job: ListJob, { due, paid, held, re
 function holdOf(job: ListJob, row: HeldRow, isUsed: boolean): Hold {
   const { code, message, remedy } = row.refusal
   // What a Safe lacks changes with its balance, so that sentence is added when the item is read.
-  const fix = code === 'safe_short_of_funds' ? [] : [remedy]
+  const fix = code === SHORT_OF_FUNDS ? [] : [remedy]
   return {
     cause: row.isUnread ? UNREAD : code,
     reason: withDescription(message, job.list.describe(row)),
