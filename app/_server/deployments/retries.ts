@@ -1,7 +1,7 @@
 import { type Hex, zeroAddress } from 'viem'
 import { hex32, type OpenItem, type RetryPreview } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import type { StoredCall } from '@/engine/server'
+import { type StoredCall, withoutRetryAdvice } from '@/engine/server'
 import type { RequestWithHeaders } from '../access/roles'
 import { isWithheld } from '../access/withheld'
 import type { Call, Reply } from '../http/use-case'
@@ -9,14 +9,6 @@ import { installation } from '../installation'
 import { findTokenSymbols } from '../queries/results/token-symbols'
 
 const READ_AGAIN = 'A retry reads the source again and pays what it shows then, as any later run does. The old report is not signed again.'
-
-/** Advice that items have stored, and that is wrong for a report whose source is read again. */
-const SIGNING_ADVICE = [
-  'Otherwise, once the report has expired, you can declare the call unpaid and have it signed again.',
-  'Once the report has expired, you can have the call signed again.',
-  'A call that is signed again runs no steps after the write.',
-  'The steps that need only its summary then run again.',
-]
 
 type StoredItem = { runId: string; slot: number; canRetry: boolean; remedy: string }
 type RetryFields = Partial<Pick<OpenItem, 'canRetry' | 'readsAgain' | 'needsDeclaration' | 'remedy'>>
@@ -26,8 +18,7 @@ export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, re
   if (!canRetry || slot < 0) return {}
   const choice = await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot })
   if (choice.kind === 'sign_stored') return {}
-  const kept = SIGNING_ADVICE.reduce((text, advice) => text.replace(advice, ''), remedy).replace(/ {2,}/g, ' ')
-  const withAdvice = (advice: string) => `${kept.trim()} ${advice}`.trim()
+  const withAdvice = (advice: string) => `${withoutRetryAdvice(remedy)} ${advice}`.trim()
   if (choice.kind === 'read_again') return { readsAgain: true, needsDeclaration: undefined, remedy: withAdvice(READ_AGAIN) }
   return { canRetry: false, needsDeclaration: undefined, remedy: withAdvice(`${choice.reason} ${choice.remedy}`) }
 }

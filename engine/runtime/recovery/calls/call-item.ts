@@ -4,21 +4,20 @@ import type { NewOpenItem, NewRun } from '../../../interfaces'
 import { isRetry } from '../../../protocol/attest/retry'
 import { formatTime } from '../../../protocol/deploy/format-time'
 import type { FailedDelivery } from '../../../protocol/record/failed-deliveries'
+import { RETRY_REMEDY, UNPAID_REMEDY } from '../../../protocol/record/retry-advice'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
 import type { RuntimeDeps } from '../../deps'
 import { describeCall, formatCalldata } from '../../fence/describe-call'
 import { loadVersion } from '../../runs/load'
 import { skippedRun } from '../../runs/new-run'
-import { UNPAID_REMEDY } from '../../runs/open-items'
 
 const RUN_END = {
   code: 'call_recovered',
   reason: 'The nodes signed this run before a recovery or a restore.',
   remedy: 'Each of its calls is an open item, unless the chain shows that it was delivered.',
 }
-const RETRY_REMEDY =
-  'Once the report has expired, you can have the call signed again. If you have already had its work done another way, dismiss the item.'
+const DISMISS_REMEDY = 'If you have already had its work done another way, dismiss the item.'
 const STATELESS_WARNING = 'This workflow keeps no state, so a later run or a repeated message may have done it.'
 
 /** Builds the open item of a recovered call, and the run that holds it. The run keeps its id, so a copy of its message starts no other. */
@@ -30,7 +29,7 @@ export async function describeRecoveredCall(
   const { chain, payload, report, run, kind } = recovered.call
   const { deployment, slot, receiver, validUntil } = report
   const obstacle = explainNoRetry(recovered)
-  const retry = failure ? `${failure.remedy} ${UNPAID_REMEDY}` : RETRY_REMEDY
+  const retry = failure ? `${failure.remedy} ${UNPAID_REMEDY}` : `${RETRY_REMEDY} ${DISMISS_REMEDY}`
   const remedy = kind === 'stateless' && !isRetry(run) ? `${retry} ${STATELESS_WARNING}` : retry
   const result = problem ? `Its delivery cannot be checked: ${problem}` : (failure?.message ?? 'It has not been delivered.')
   const batch = batchOf({ receiver, payload })
