@@ -24,11 +24,13 @@ export function FindingCards(props: Omit<ActionContext, 'isAdmin'>) {
 const OPEN_ITEMS_ANCHOR = 'finding-open-items'
 
 function FindingCard({ context, ...group }: FindingGroup & { context: ActionContext }) {
-  const { first, symptoms } = group
-  const all = [first, ...group.others, ...symptoms]
+  const { first } = group
+  const all = [first, ...group.others, ...group.symptoms]
+  // The finding of a short Safe stands for that of the items which wait for it.
+  const symptoms = group.symptoms.filter((finding) => !isOfOpenItems(finding))
   const { harm, remedy, detail, runId, fix, sinceMs } = first
   const others = isOfOpenItems(first) ? [] : group.others
-  const itemCauses = all.filter(({ cause }) => cause === 'open_items')
+  const itemCauses = all.filter((finding) => isOfOpenItems(finding) && !finding.isSymptom)
   const hasSeveralCauses = itemCauses.length > 1
   const headline = hasSeveralCauses && first.cause === 'open_items' ? texts.itemCauses.headline(itemCauses.length) : first.headline
   const { role, consumer } = context.deployment

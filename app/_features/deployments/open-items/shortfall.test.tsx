@@ -37,7 +37,7 @@ test('no retry is offered that would not pay, and other causes are not hidden', 
   expect(show([{ ...item, shortfall: { ...shortfall, isPolled: false } }])).not.toContain('Retry')
   expect(show([item], { role: 'viewer' })).not.toContain('Retry')
   expect(show([item, other])).toContain('other causes')
-  expect([cardOf([other, item]), cardOf([item, { ...other, holdsCalls: true }])]).toEqual([undefined, undefined])
+  expect([cardOf([other]), cardOf([item, { ...other, holdsCalls: true }])]).toEqual([undefined, undefined])
 })
 
 test('a workflow that an extra run could make pay twice waits for its next run', () => {
@@ -76,9 +76,10 @@ test('a balance that may not be enough is stated beside what may be missing', ()
   expect(html).not.toContain('funded')
 })
 
-test('a short Safe leads the card, also if a newer item has another cause or is being paid', () => {
+test('a Safe’s funds lead the card, also if a newer item has another cause or is being paid', () => {
   const { shortfall: _, ...other } = item
   const [short, paying] = (['short', 'paying'] as const).map((state) => ({ ...item, shortfall: { ...shortfall, state } }))
   expect(show([other, paying, short])).toMatch(/The Safe needs 0.2 ETH more.*other causes/)
+  expect(show([other, { ...item, shortfall: { ...shortfall, state: 'funded' } }])).toMatch(/has been funded.*other causes.*Retry/)
   expect(cardOf([paying], { findings: [{ cause: 'safe_short_of_funds' }] })).toBeUndefined()
 })

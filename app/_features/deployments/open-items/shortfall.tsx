@@ -19,13 +19,13 @@ import { openItemTexts } from './texts'
 
 const texts = openItemTexts.shortfall
 
-/** Returns the top of the open items’ card if a Safe is short, or the newest item has waited for one: the amount, the Safe’s address and a retry. */
+/** Returns the top of the open items’ card if an item waits for a Safe’s funds: the amount, the Safe’s address and a retry. */
 export function shortfallCardOf(
   items: readonly OpenItem[],
   deployment: Deployment,
   chains: NamedChains,
 ): Pick<NoticeProps, 'headline' | 'text' | 'action'> | undefined {
-  const item = items.find(({ shortfall }) => shortfall?.state === 'short') ?? items[0]
+  const item = items.find(({ shortfall }) => shortfall?.state === 'short') ?? items.find(({ shortfall }) => shortfall)
   // Calls on hold are the more urgent cause, and would hold the retry too.
   if (!item?.shortfall || items.some(({ holdsCalls }) => holdsCalls)) return undefined
   const { amount, safe, chain, isPolled, mayRepeatWork, state, balance } = item.shortfall
