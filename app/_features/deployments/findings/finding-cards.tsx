@@ -20,22 +20,24 @@ export function FindingCards(props: Omit<ActionContext, 'isAdmin'>) {
   ))
 }
 
-/** The alerts of releases up to 0.5.0 link to this fragment. */
+/** The id of the open items’ card, whatever their causes. The alerts of releases up to 0.5.0 link to it. */
 const OPEN_ITEMS_ANCHOR = 'finding-open-items'
 
 function FindingCard({ context, ...group }: FindingGroup & { context: ActionContext }) {
-  const { first, symptoms } = group
-  const all = [first, ...group.others, ...symptoms]
+  const { first } = group
+  const all = [first, ...group.others, ...group.symptoms]
+  // The finding of a short Safe stands for that of the items which wait for it.
+  const symptoms = group.symptoms.filter((finding) => !isOfOpenItems(finding))
   const { harm, remedy, detail, runId, fix, sinceMs } = first
   const others = isOfOpenItems(first) ? [] : group.others
-  const itemCauses = all.filter(({ cause }) => cause === 'open_items')
+  const itemCauses = all.filter((finding) => isOfOpenItems(finding) && !finding.isSymptom)
   const hasSeveralCauses = itemCauses.length > 1
   const headline = hasSeveralCauses && first.cause === 'open_items' ? texts.itemCauses.headline(itemCauses.length) : first.headline
   const { role, consumer } = context.deployment
   const isSettings = first.cause === 'settings_lost'
   const { button, step = remedy } = actionOf(first, context) ?? {}
   const card: NoticeProps = {
-    anchors: [...all.map((finding) => finding.card), ...(isOfOpenItems(first) ? [OPEN_ITEMS_ANCHOR] : [])],
+    anchors: [...(isOfOpenItems(first) ? [OPEN_ITEMS_ANCHOR] : []), ...all.map((finding) => finding.card)],
     tone: all.some(({ level }) => level === 'failing') ? 'bad' : all.every(({ level }) => level === 'advice') ? 'neutral' : 'warn',
     headline,
     text: [others.length > 0 && texts.more(others.length), harm, step].filter(Boolean).join(' '),
