@@ -129,7 +129,7 @@ export const roundCodes: Record<string, CodeEntry> = {
   round_invalid: {
     title: 'A round’s name or setting cannot be used',
     cause:
-      'A name must be plain text of up to 60 characters without “@”, or a whole number. Its column cannot be the Id field, and ids in rounds cannot be case-sensitive. The command line also refuses to start a round that exists, or to continue one that does not.',
+      'A name must be plain text of up to 60 characters without “@”, or a whole number. Its column cannot be the Id field, and ids in rounds cannot be case-sensitive. The command line signs only with --round start for a new name, or --round continue for an earlier one.',
     remedy: 'Use a name such as “January 2027”, or correct the setting.',
   },
   round_source_invalid: {

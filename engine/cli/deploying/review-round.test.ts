@@ -35,7 +35,7 @@ it.each([
 ] as const)('signs %j only with the choice that its name has', (name, job, right, wrong) => {
   expect(() => checkRoundChoice([job], named(name), right)).not.toThrow()
   expect(() => checkRoundChoice([job], named(name), wrong)).toThrow(expect.objectContaining({ code: 'round_invalid' }))
-  expect(() => checkRoundChoice([job], named(name), undefined)).toThrow(UsageError)
+  expect(() => checkRoundChoice([job], named(name), undefined)).toThrow(expect.objectContaining({ code: 'round_invalid' }))
 })
 
 it('refuses a name as the choice', () => {

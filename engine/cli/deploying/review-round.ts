@@ -60,7 +60,7 @@ export function describeJobRounds({ job, rounds, unnamedCount, reading, failure 
 
 /**
  * Refuses to sign unless the owner’s choice is what the name would do. A mistyped name would otherwise start a round, and pay everybody again.
- * @throws {UsageError | Fault} `round_invalid`.
+ * @throws {Fault} `round_invalid`.
  */
 export function checkRoundChoice(jobs: readonly JobRounds[], values: readonly TypedValue[], choice: RoundChoice | undefined): void {
   const isStarted = jobs.every(({ field, rounds, reading }) => {
@@ -68,7 +68,10 @@ export function checkRoundChoice(jobs: readonly JobRounds[], values: readonly Ty
     return reading?.isStarted ?? rounds.some(({ name }) => name === round)
   })
   const needed = isStarted ? 'continue' : 'start'
-  if (choice === undefined) throw new UsageError(`Nothing was signed. To ${needed} this round, repeat the command with --round ${needed}.`)
+  if (choice === undefined)
+    throw new Fault('round_invalid', 'Nothing was signed.', {
+      remedy: `To ${needed} this round, repeat the command with --round ${needed}.`,
+    })
   if (choice === needed) return
   throw new Fault('round_invalid', isStarted ? 'This round has already been started.' : 'No earlier round has this name.', {
     remedy: isStarted

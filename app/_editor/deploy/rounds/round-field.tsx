@@ -32,7 +32,7 @@ export function RoundField({ jobs, text, error, onChange }: FieldControl & { job
       {names.length > 0 && (
         <Segmented
           label={texts.mode}
-          className="mb-1 self-start"
+          className="mb-1"
           value={mode}
           options={MODES}
           onValueChange={(next) => {

@@ -13,6 +13,9 @@ export function PaymentsTable({ rows, isDecided }: { rows: ListProposal['rows'];
   const numbered = rows.map((row, at) => ({ ...row, at, isRefused: isDecided && row.refusal !== undefined }))
   const refused = numbered.filter(({ isRefused }) => isRefused)
   const shown = [...refused, ...numbered.filter(({ isRefused }) => !isRefused)].slice(0, limit)
+  // A second column of the same addresses would push what each row pays out of view.
+  const showsId = rows.some(({ id, recipient }) => id !== recipient)
+  const { id: idTitle, ...titles } = texts.columns
   return (
     <PaneFrame title={texts.rows} tools={<span className="pr-2 text-ink-2 text-xs">{texts.count(rows.length, refused.length)}</span>}>
       <section
@@ -24,7 +27,7 @@ export function PaymentsTable({ rows, isDecided }: { rows: ListProposal['rows'];
         <table className="w-full border-separate border-spacing-0 whitespace-nowrap">
           <thead className="sticky top-0">
             <tr className="text-left text-ink-2 *:border-line-strong *:border-b *:bg-field *:p-1.5 *:font-medium">
-              {[...Object.values(texts.columns), texts.pays].map((name) => (
+              {[...(showsId ? [idTitle] : []), ...Object.values(titles), texts.pays].map((name) => (
                 <th key={name} scope="col">
                   {name}
                 </th>
@@ -34,7 +37,7 @@ export function PaymentsTable({ rows, isDecided }: { rows: ListProposal['rows'];
           <tbody>
             {shown.map(({ at, id, recipient, written, amount, refusal, isRefused }) => (
               <tr key={at} className="align-top *:border-line *:border-b *:p-1.5">
-                <td>{id}</td>
+                {showsId && <td>{id}</td>}
                 <td className="figures">{recipient}</td>
                 <td className="figures">{written}</td>
                 <td className={isRefused ? 'min-w-56 whitespace-normal text-bad' : 'figures'}>{isDecided && (refusal ?? amount)}</td>
