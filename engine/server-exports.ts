@@ -195,7 +195,7 @@ export {
 } from './runtime/relayer/movable-reads'
 export { type Delivery, type DeliverySimulation, simulateDelivery } from './runtime/relayer/simulate-delivery'
 export { surchargesOf } from './runtime/relayer/surcharges-of'
-export { readAssetSymbol, readHolding } from './runtime/runs/safe/read-budgets'
+export { readAssetSymbol } from './runtime/runs/safe/read-budgets'
 export { readKeys } from './runtime/runs/safe/read-module'
 export {
   countSafeReads,

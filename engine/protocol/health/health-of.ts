@@ -55,9 +55,10 @@ const stateOf = ([worst]: readonly Finding[]): HealthState =>
 /** `problem` is a released field, in which all failing feeds share one sentence, as do all open items, and a retried message counts as a stuck run. */
 function problemOf(finding: Finding | undefined, [feed, ...others]: readonly FailingFeed[], facts: HealthFacts) {
   if (!finding) return null
-  const items = totalOpenItems(facts)
-  const isAboutItems = finding.cause === 'open_items' || finding.cause === 'safe_short_of_funds'
-  if (isAboutItems && items) return { cause: 'open_items' as const, message: describeAllOpenItems(facts), sinceMs: items.oldestMs }
+  if (finding.cause === 'open_items') return { cause: finding.cause, message: describeAllOpenItems(facts), sinceMs: finding.sinceMs }
+  // Programs know a short Safe by its open items.
+  if (finding.cause === 'safe_short_of_funds')
+    return { cause: 'open_items' as const, message: finding.message, sinceMs: totalOpenItems(facts)?.oldestMs ?? finding.sinceMs }
   const message = finding.cause === 'feeds_failing' && feed ? describeFailingFeeds(feed, others.length) : finding.message
   return { cause: finding.cause === 'effect_retrying' ? 'run_stuck' : finding.cause, message, sinceMs: finding.sinceMs }
 }
