@@ -149,6 +149,21 @@ test('a moved job shows the payments of its earlier deployment, which is followe
   expect(await old.rows()).toHaveLength(1)
 })
 
+test('an id that an outsider has delivered first never gets the relayer’s transaction', async () => {
+  const job = await openJob()
+  await job.run({ 1: '10' })
+  const run = await job.start({ 2: '5' })
+  const snapshot = await miner.snapshot()
+  const { txHash } = (await job.until(run, isMined)).settlements[0]
+  const { data } = await chain.transaction(txHash)
+  await miner.revert({ id: snapshot })
+  const sent = await job.safe.wallet.send({ to: ANCHOR_ADDRESS, data })
+  expect((await job.finish(run)).settlements).toMatchObject([{ status: 'final', delivered: true, txHash }])
+  expect((await job.rows()).map((row) => row.tx_hash)).toEqual([expect.any(String), null])
+  await sync()
+  expect((await job.rows())[1]).toMatchObject({ id: '2', run_id: run, tx_hash: sent.transactionHash })
+})
+
 test('each payment without an id is a row, also when an outsider redelivers it', async () => {
   const job = await openJob(tipGraph)
   await job.run()

@@ -1,4 +1,4 @@
-import { decodeFunctionResult, encodeFunctionData, type Hex, zeroAddress } from 'viem'
+import { decodeFunctionResult, encodeFunctionData, getAbiItem, type Hex, pad, toEventSelector, zeroAddress } from 'viem'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
@@ -16,6 +16,7 @@ export type FinalRecord = KeyRecord & { isFinal: boolean }
 const UNUSED: FinalRecord = { atS: 0, run: '0x', callsHash: '0x', isFinal: false }
 /** One request for this many keys takes about 2,000,000 gas, and its response has 96 kB. */
 const KEYS_PER_CALL = 500
+const ITEM_DONE = toEventSelector(getAbiItem({ abi, name: 'ItemDone' }))
 
 /** Reads the records of those keys that are used as of a block. */
 export async function readRecords(
@@ -55,6 +56,15 @@ export async function readKeys(chain: ModuleReader, job: Job, keys: readonly Hex
   return new Map(
     records.map(([key, record]) => [key, { ...record, isFinal: record.atS < finalS || atFinal?.get(key)?.atS === record.atS }]),
   )
+}
+
+/** Reads which of a job’s keys a transaction has paid. There are none if the node lacks its receipt. */
+export async function readKeysPaidIn(chain: Pick<Chain, 'receipt'>, { safe, job }: Job, hash: Hex): Promise<Hex[]> {
+  const logs = (await chain.receipt(hash))?.logs ?? []
+  return logs.flatMap(({ address, topics: [selector, loggedSafe, loggedJob, key] }) => {
+    const isPayment = address.toLowerCase() === SAFE_CALLS_ADDRESS && selector === ITEM_DONE
+    return isPayment && loggedSafe === pad(safe) && loggedJob === job && key ? [key] : []
+  })
 }
 
 /** The items of a batch as the module records them. */

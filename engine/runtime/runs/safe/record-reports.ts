@@ -1,3 +1,4 @@
+import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import type { NewOpenItem } from '../../../interfaces'
@@ -5,14 +6,15 @@ import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import type { DoneId } from '../../../protocol/payments/apply-done'
 import type { PaymentRequest } from '../../../protocol/payments/payment'
 import { requestOf } from '../../../protocol/payments/requests'
-import { type BatchNames, batchOf, isKeyed, isMarkedDone, isUsedByRun } from '../../../protocol/settle/safe-batch/batch'
+import { type BatchNames, batchOf, isKeyed, isMarkedDone } from '../../../protocol/settle/safe-batch/batch'
 import { paymentIdOf } from '../../../workflow/compile/payment-id'
+import { mapConcurrent } from '../../async/map-concurrent'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import type { SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
 import { isPolledBy, paymentJobOf } from './list-job'
-import { type FinalRecord, readKeys } from './read-module'
+import { type FinalRecord, readKeys, readKeysPaidIn } from './read-module'
 import { recordDone } from './record-done'
 import { recordFailure } from './record-failure'
 import { supersedeReleasedItems } from './record-readings'
@@ -45,7 +47,8 @@ export async function recordReports(
     const job = paymentJobOf(run, { ...first.batch, chain: first.slot.report.chain })
     const names = await loadBatchNames(deps, loaded, first.slot.report.slot)
     const records = await readRecords(deps, first, reports)
-    const done = reports.flatMap((report) => doneIdsOf(loaded, report, requestsOf(report, names), records))
+    const transactions = await findPayingTransactions(deps, reports)
+    const done = reports.flatMap((report) => doneIdsOf(loaded, requestsOf(report, names), records, transactions))
     if (done.length > 0) await recordDone(deps, job, done)
     await supersedeReleasedItems(
       deps,
@@ -89,18 +92,35 @@ async function readRecords(deps: RuntimeDeps, first: EndedReport, reports: reado
   }
 }
 
+/**
+ * Returns the final transaction of each key that the relayer has paid. Only a receipt shows that, because a transaction also counts as
+ * delivered if somebody else has delivered its report first. The sync finds the transactions that are missing here.
+ */
+async function findPayingTransactions(deps: RuntimeDeps, reports: readonly EndedReport[]): Promise<Map<Hex, Hex>> {
+  const transactions = new Map<Hex, Hex>()
+  await mapConcurrent(reports, async ({ slot: { report, settlement }, batch }) => {
+    if (!isKeyed(batch) || settlement?.status !== 'final' || !settlement.txHash) return
+    try {
+      for (const key of await readKeysPaidIn(chainOf(deps, report.chain), batch, settlement.txHash))
+        transactions.set(key, settlement.txHash)
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error
+    }
+  })
+  return transactions
+}
+
 function doneIdsOf(
   { run }: PreparedRun,
-  { slot: { settlement }, batch }: EndedReport,
   requests: readonly PaymentRequest[],
   records: ReadonlyMap<string, FinalRecord>,
+  transactions: ReadonlyMap<Hex, Hex>,
 ): DoneId[] {
-  const finalTx = settlement?.status === 'final' && settlement.delivered !== false ? settlement.txHash : undefined
   return requests.flatMap(({ key, id, transfers, callsHash }): DoneId[] => {
     const record = records.get(key)
     if (!record) return []
     const isAsListed = record.callsHash === callsHash
-    const txHash = isAsListed && isUsedByRun(batch, record) ? finalTx : undefined
+    const txHash = isAsListed ? transactions.get(key) : undefined
     if (!record.isFinal && !txHash) return []
     return [{ key, record, id: id ?? undefined, ...(isAsListed && transfers && { transfers }), ...(txHash && { txHash, run }) }]
   })
