@@ -18,6 +18,10 @@ const inRounds = (nodes, wires) =>
     { ...payListSettings(), rounds: 'form' },
   )
 const time = ['time@1', { mode: 'format', as: 'iso' }]
+const limit = ['rate-limit@1']
+const behind = (gate) => paying({ gate }, ['start.name > gate.value', 'gate.value > pay.onceId'])
+const gated = (nodes, wires) =>
+  graphOf({ start: form, limit, ...nodes, pay: ['safe-calls@3', single] }, ['start.name > pay.onceId', 'start.run > limit.run', ...wires])
 
 test.each([
   ['a whole list', listThrough([]), true],
@@ -26,7 +30,12 @@ test.each([
   ['rounds that a column names', listThrough([csvRows()], { rounds: 'column', roundField: 'month' }), true],
   ['rounds that a form names', inRounds({}, ['start.name > pay.round']), true],
   ['a form’s field', paying({}, ['start.name > pay.onceId']), true],
-  ['a field behind Dedupe', paying({ once: ['dedupe@2'] }, ['start.name > once.value', 'once.value > pay.onceId']), true],
+  ['a field beside state that does not affect it', paying({ limit }, ['start.name > pay.onceId', 'start.run > limit.run']), true],
+  ['a field behind Only once', behind(['once@2']), false],
+  ['a field behind Rate limit', behind(limit), false],
+  ['a field behind Dedupe', behind(['dedupe@2']), false],
+  ['a payment that state starts', gated({}, ['limit.pass > pay.run']), false],
+  ['a payment that state can stop', gated({ stop: ['stop@1'] }, ['start.run > pay.run', 'limit.limited > stop.run']), false],
   ['a list from a Script', listThrough([SCRIPT, selectRows('$.rows')]), false],
   ['a formatted time', paying({ time }, ['start.time > time.value', 'time.value > pay.onceId']), false],
   ['a Counter', paying({ count: ['counter@1'] }, ['start.run > count.run', 'count.value > pay.onceId']), false],

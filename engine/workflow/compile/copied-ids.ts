@@ -23,9 +23,24 @@ export function forwardedInputs(wired: Required<WiredBrick>, port: string): Port
   return isFromState || mayConvert || brick.loop ? [] : passedInputs(wired, port)
 }
 
+/** Whether state can decide if a write is made: through any wire that leads to it, or through a brick that stops the run. */
+function dependsOnState(content: Content, catalogue: Catalogue, node: string): boolean {
+  const stops = content.plan.steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.flow?.stopsRun)
+  const reached = new Set([node, ...stops.map(({ id }) => id)])
+  for (const id of reached) {
+    const wired = wiredBrickAt(content, catalogue, id)
+    if (!wired || wired.brick.stateful) return true
+    for (const input of Object.values(wired.from)) reached.add(input.node)
+  }
+  return false
+}
+
 /**
  * Whether a write’s ids come unchanged from a source, a message, a form or a constant. The same work then has the same id whatever the
  * database has forgotten. That is not known of an id that any brick computes, or that comes from state, a time or a whole response.
+ *
+ * Nor is it known if state guards the write, as Only once does: the work may then come again under another id. Dedupe is no exception,
+ * because it takes some values as equal that are different ids on chain.
  */
 export function hasCopiedIds(content: Content, catalogue: Catalogue, node: string): boolean {
   // Branches that join again would otherwise be followed once for each path.
@@ -52,6 +67,6 @@ export function hasCopiedIds(content: Content, catalogue: Catalogue, node: strin
 
   const ids = accountOf(content, catalogue, node)?.ids
   const write = wiredBrickAt(content, catalogue, node)
-  if (!ids || !write) return false
+  if (!ids || !write || dependsOnState(content, catalogue, node)) return false
   return idInputsOf(ids).every((input) => isCopied(write.from[input], input === ids.input && ids.field !== undefined))
 }
