@@ -53,9 +53,9 @@ export function applyFailure(stored: readonly Payment[], activeRuns: ReadonlySet
 /** Returns undefined if a final block has settled the request. A call that is signed again finds the row of its first attempt by its calls. */
 function variantOfId(rows: PaymentRows, { key, callsHash }: PaymentRequest, { isPolled, hasReusedIds }: Failure): string | undefined {
   const done = rows.done(key)
-  if (done && hasReusedIds) return reusedVariantOf({ callsHash })
-  if (done && (done.state === 'marked_done' || callsHash === null || done.callsHash === callsHash)) return undefined
   const same = rows.unpaid(key).find((row) => row.callsHash === callsHash)
+  if (done && hasReusedIds) return same?.variant ?? reusedVariantOf({ callsHash })
+  if (done && (done.state === 'marked_done' || callsHash === null || done.callsHash === callsHash)) return undefined
   return same?.variant ?? variantOf({ callsHash, isPolled }, done)
 }
 

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
+import { UNREAD } from './claim-reports'
 import { type Hold, hasId, isDone, isInFlight, isOwnItem, newPayment, type Payment, type PaymentRequest, withOwnItem } from './payment'
 import { PaymentRows } from './payment-rows'
 import { beingPaid, rowDropped } from './texts'
@@ -56,7 +57,8 @@ function takeOverId(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, request: Re
   const record = reading.records.get(key)
   const used = record ?? rows.done(key)
   const isMarked = record ? isMarkedDone(record) : rows.done(key)?.state === 'marked_done'
-  const isSettled = !hold && used !== undefined && (isMarked || used.callsHash === callsHash)
+  const hasFault = hold !== undefined && hold.cause !== UNREAD
+  const isSettled = !hasFault && used !== undefined && (isMarked || used.callsHash === callsHash)
   const variant = isSettled ? undefined : variantOf({ callsHash, isPolled }, used)
   for (const other of isPolled ? rows.unpaid(key) : []) {
     const isSameRequest = other.isPolled || other.callsHash === callsHash

@@ -7,6 +7,7 @@ import { groupBy } from '../agree/group-by'
 import { SHORT_OF_FUNDS } from '../settle/safe-batch/short-of-funds'
 import { UNREAD } from './claim-reports'
 import { FIRST_OWN_SLOT, type Payment, type Transfer } from './payment'
+import { RUN_ENDED } from './texts'
 
 /** A payment that will take funds from a Safe. */
 export interface Debt {
@@ -25,8 +26,8 @@ export interface Bounds {
   most: bigint | undefined
 }
 
-/** The causes of a list’s row that say nothing against the row: the Safe was short, the run was full, or the chain was not read. */
-const PAYABLE_ROW_CAUSES = [SHORT_OF_FUNDS, 'too_many_calls', UNREAD]
+/** The causes of a list’s row that say nothing against the row: the Safe was short, the run was full, the chain was not read, or nobody signed. */
+const PAYABLE_ROW_CAUSES = [SHORT_OF_FUNDS, 'too_many_calls', UNREAD, RUN_ENDED]
 /** The causes of a failed report that another attempt would meet again, whatever the Safe holds. */
 const REFUSED_REPORT_CAUSES = ['safe_over_allowance', 'safe_call_failed', 'safe_items_differ']
 

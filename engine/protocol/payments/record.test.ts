@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { applyAbandoned } from './apply-abandoned'
 import { applyDone } from './apply-done'
 import { applyFailure } from './apply-failure'
 import { applyJobRemoval } from './apply-job-removal'
@@ -110,6 +111,12 @@ describe('a failed report', () => {
     expect(summarize(pay(marked, 'a', undefined))).toEqual(['a 1 held safe_not_granted report of run 2', 'a marked_done'])
   })
 
+  test('has one row for an id from state that was paid with other calls', () => {
+    const listed = receive(pay([], 'a', 1, { id: 'a' }), 2, [requestFor('a', 2)])
+    const failed = fail(listed, 2, [requestFor('a', 2)], { hasReusedIds: true, isPolled: false })
+    expect(summarize(failed)).toEqual(['a 2 held safe_not_granted report of run 2', 'a paid'])
+  })
+
   test('has a row for each call without an id', () => {
     expect(fail(fail([], 1, [requestFor(undefined, 5)]), 2, [requestFor(undefined, 5)])).toHaveLength(2)
   })
@@ -156,6 +163,20 @@ describe('the chain', () => {
       }),
     )
   })
+})
+
+test('a message that comes again while the chain cannot be read holds only its unpaid rows', () => {
+  const again = [held(requestFor('a', 1), 'unread'), held(requestFor('b', 2), 'unread')]
+  expect(summarize(receive(pay([], 'a', 1, { id: 'a' }), 2, again))).toEqual(['a paid', 'b 2 held unread own item of run 2'])
+})
+
+test.each([
+  ['stands for its payment', { closedAs: null }, 'a 1 held run_ended report of run 1', null],
+  ['takes its payment along when it is dismissed', { closedAs: 'dismissed' }, 'a 1 held run_ended', 7],
+  ['is replaced by its payment if the run has none', null, 'a 1 held run_ended own item of run 1', null],
+])('the item of a run that nobody has signed %s', (_, item, summary, dismissedMs) => {
+  const rows = applyAbandoned(receive([], 1, [requestFor('a', 1)]), { run: { ...runOf(1), reason: '' }, item, atMs: 7 })
+  expect([summarize(rows), rows[0].dismissedMs]).toEqual([[summary], dismissedMs])
 })
 
 test('the rows of a removed job stop waiting for funds, except one that a run is paying', () => {

@@ -5,6 +5,9 @@ import { inOneLine } from '../../../bricks/kit/in-one-line'
 import { markDoneCall } from '../settle/safe-batch/explain'
 import type { Hold, Payment, PaymentJob } from './payment'
 
+/** The cause of a payment whose run has ended before it was signed. */
+export const RUN_ENDED = 'run_ended'
+
 /** Adds what is owed to a reason, because the source may drop the row. The reason may quote an id, so it is kept to one line. */
 export const withDescription = (reason: string, description: string): string =>
   inOneLine(description === '' ? reason : `${reason} Not carried out: ${description}.`)
@@ -18,6 +21,12 @@ export function reasonOf({ id, description }: Pick<Payment, 'id' | 'description'
 export const beingPaid = (row: Payment): Omit<Hold, 'cause'> => ({
   reason: reasonOf(row, `Run ${row.runNumber} has found that it can be paid, but no final block shows the payment yet.`),
   remedy: 'This item closes once the payment is final. If that run fails, the next run that lists the id tries again.',
+})
+
+export const runEnded = (row: Payment, run: { number: number; reason: string }): Hold => ({
+  cause: RUN_ENDED,
+  reason: reasonOf(row, `Run ${run.number} ended without paying it. ${run.reason}`.trim()),
+  remedy: 'A later run pays it if it has the same id. Otherwise, have it paid another way, and dismiss this item.',
 })
 
 export const rowDropped = (row: Payment): Hold => ({

@@ -8,7 +8,6 @@ import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
 import { SLOT_TAKEN_CODES } from '../../protocol/record/failed-deliveries'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
-import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
 import { findCallHolds } from '../fence/check-calls'
@@ -19,6 +18,7 @@ import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, isComplete, loadSlotResults, pollIntervalMs, type SlotResult } from '../runs/results/slot-results'
+import { isOutdatedReport } from '../runs/safe/outdated-report'
 import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { adoptDeliveries, hasQuorum, nullIfFault } from './adopt-delivery'
@@ -139,16 +139,13 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
   if (failure.revert?.kind === 'out_of_gas' && (failure.sent || (await retries.isKept(deps, report)))) return 'never'
   const outcome = await outcomeOf(deps, loaded)
-  const stateUse = await loadStateUse(deps, loaded, outcome)
-  if (stateUse !== 'reserved')
+  if ((await loadStateUse(deps, loaded, outcome)) !== 'reserved')
     if (!(failure.code === 'calls_held' || (await retries.isKept(deps, report))) || (await isSuperseded(deps, loaded, report.slot)))
       return 'never'
   const [deployment, events] = await Promise.all([deps.store.deployment(loaded.deployment.id), deps.store.events(loaded.run.id, 0)])
   if (deployment?.version !== loaded.run.version || deployment.status === 'closed') return 'never'
-  const closedAs = (await deps.store.itemState(loaded.run.id, report.slot))?.closedAs
-  // A later reading has taken over the payments of a superseded report, and may have found them corrected or cancelled.
-  const isOutdated = closedAs === 'superseded' && isKeyed(batchOf(report)) && stateUse !== 'reserved'
-  if (closedAs === 'dismissed' || isOutdated) return 'never'
+  if ((await deps.store.itemState(loaded.run.id, report.slot))?.closedAs === 'dismissed') return 'never'
+  if (await isOutdatedReport(deps, loaded.run, report)) return 'never'
   if (deployment.status !== 'running' || isBackingOff(deps, slot, events) || (await findBudgetSkipReason(deps, loaded))) return 'later'
   // A simulation would show the signatures to an RPC node. A repeat is reopened, so that its item says what it repeats.
   const hold = (await findCallHolds(deps, loaded, outcome.reports)).get(report.slot)

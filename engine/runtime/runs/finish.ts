@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { inOneLine } from '../../../bricks/kit/in-one-line'
 import { summarizeItems } from '../../../bricks/kit/safe/summary'
+import { SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../interfaces'
 import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Outcome } from '../../protocol/attest/attestation'
@@ -257,9 +258,11 @@ const MAX_LISTED_FAILURES = 3
 const RARELY_RESENT = new Set(['delivery_out_of_gas', 'request_closed', 'runtime_changed'])
 
 /** Returns the end reason of a run whose delivery reverted. */
-export function revertedReason({ code, message, remedy }: FailedDelivery): Required<EndReason> {
+export function revertedReason({ code, message, remedy, receiver }: FailedDelivery): Required<EndReason> {
   const resend = 'Then choose Send again on the run’s page, unless the engine has already retried the call.'
-  return { reason: message, code, remedy: canResend({ code }) && !RARELY_RESENT.has(code) ? `${remedy} ${resend}` : remedy }
+  // The open item of a Safe’s report says whether it is sent as it is, or its source is read again.
+  const isAdvised = canResend({ code }) && !RARELY_RESENT.has(code) && receiver !== SAFE_CALLS_ADDRESS
+  return { reason: message, code, remedy: isAdvised ? `${remedy} ${resend}` : remedy }
 }
 
 function undeliveredReason(run: RunRecord, slots: readonly SlotResult[]): EndReason {

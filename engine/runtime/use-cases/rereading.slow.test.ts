@@ -7,8 +7,11 @@ import { openModelDatabase } from '../chaos/model/database.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
 import { reconcileCalls } from '../recovery/calls/recall-loop'
 import { skippedRun } from '../runs/new-run'
+import { outcomeOf } from '../runs/outcome'
+import { isOutdatedReport } from '../runs/safe/outdated-report'
 import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
 import { openSafe } from '../testing/safe.fixture'
+import { resendReports } from './resend'
 
 const payments = await openPayments()
 afterAll(() => payments.close())
@@ -161,3 +164,29 @@ test('a list that nodes return after a restore is read again', async () => {
   await again.finish((await again.queue.retry(lost, 0)).run)
   expect(await Promise.all([2, 3, 4].map((id) => safe.tokensOf(payeeOf(id))))).toEqual([0n, 0n, 41_000_000n])
 }, 300_000)
+
+test('a list’s failed report is not sent again, and counts as outdated once a run has found a row changed', async () => {
+  const safe = await openSafe(payments.url)
+  const job = await payments.deploy(safe, payments.listGraph(safe, {}, 3), [])
+  const { run } = await job.run(OLD_LIST)
+  await job.setUp()
+  await expect(resendReports(deps, installation.owner.key, run.id)).rejects.toMatchObject({ code: 'retry_refused' })
+  const loaded = await job.load(run.id)
+  const [report] = (await outcomeOf(deps, loaded)).reports
+  expect(await isOutdatedReport(deps, loaded.run, report)).toBe(false)
+  await job.run(OLD_LIST.map((one) => ({ ...one, amount: '5000' })))
+  expect(await isOutdatedReport(deps, loaded.run, report)).toBe(true)
+})
+
+test('the unpaid rows of a renamed job stop asking for funds', async () => {
+  const safe = await openSafe(payments.url)
+  const graph = (settings) => ({ ...payments.listGraph(safe, settings, 3), name: 'A feed' })
+  const job = await payments.deploy(safe, graph({}), [])
+  await job.setUp()
+  await job.run([row('A-1', 1, '5000')])
+  await job.queue.upgrade(graph({ job: 'Another name' }))
+  await reconcileCalls(deps)
+  expect(await job.openItems()).toMatchObject([
+    { reason: expect.stringMatching(/^Item “A-1”: .* newest version no longer has\. .* Send 5000 /) },
+  ])
+})

@@ -24,7 +24,12 @@ async function openJob() {
     hold(at: number, requests, other = {}) {
       const held = requests.map((request) => ({ ...request, hold: { cause: 'limit', reason: request.id, remedy: '' } }))
       const reading = { run: runs[at], isPolled: true, requests: held, records: new Map(), atMs: 10 + at }
-      return store.changePayments({ ...job, ...other }, [], 10, (stored, active) => applyReading(stored, active, reading))
+      return store.changePayments(
+        { ...job, ...other },
+        requests.map(({ key }) => key),
+        10,
+        (stored, active) => applyReading(stored, active, reading),
+      )
     },
     async fail(at: number, requests, key: string | null = PAYMENTS_ITEM_KEY) {
       const item = { kind: 'call', slot: 0, key, cause: 'reverted', reason: 'The report failed.', remedy: '' }
@@ -90,4 +95,19 @@ test('deployments that name the same Safe and job share no rows', async () => {
   await one.hold(0, [requestFor('a', 1)])
   await other.pay('a', 1)
   expect([await one.rows(), await other.rows()]).toEqual([[['a', 'held', null]], [[null, 'paid', null]]])
+})
+
+test('a due row without an item is found once its run has failed, and a dismissed row is loaded only by its id', async () => {
+  const { id, runs, hold } = await openJob()
+  const job = { ...JOB, deployment: id }
+  const reading = { run: runs[1], isPolled: false, requests: [requestFor('due', 1)], records: new Map(), atMs: 1 }
+  await hold(0, [requestFor('dismissed', 1)])
+  await store.dismissOpenItems(id, { openedUntilMs: 20, total: 1 }, 30)
+  await store.changePayments(job, [], 1, (stored, active) => applyReading(stored, active, reading))
+  const endedRuns = async (byMs: number) => (await store.jobsWithUnpaidPayments(byMs)).find((one) => one.deployment === id)?.endedRuns
+  expect(await endedRuns(10_000)).toEqual([])
+  await rowsOf(`update run set status = 'failed' where id = $1`, runs[1].id)
+  expect([await endedRuns(0), await endedRuns(10_000)]).toEqual([[], [{ id: runs[1].id, isPolled: false }]])
+  const idsOf = async (...wanted) => (await store.unpaidPayments(job, wanted)).map((row) => row.id).sort()
+  expect([await idsOf(), await idsOf(keyOf('dismissed'))]).toEqual([['due'], ['dismissed', 'due']])
 })

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import * as z from 'zod'
-import { FIRST_OWN_SLOT, type Payment, type PaymentJob, paymentSchema, rowIdOf } from '../../../protocol/payments/payment'
+import { FIRST_OWN_SLOT, isDone, type Payment, type PaymentJob, paymentSchema, rowIdOf } from '../../../protocol/payments/payment'
 import { PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
 import { type Database, Prisma, type Transaction } from '../client'
 import { hex } from '../column-schemas'
@@ -9,25 +9,37 @@ import { hex } from '../column-schemas'
 /** Returns the new rows, given the stored ones. `activeRuns` are the runs of unpaid rows that have not ended. A row that is left out is deleted. */
 export type PaymentChange = (stored: readonly Payment[], activeRuns: ReadonlySet<Hex>) => Payment[]
 
-/** A paid or marked row: an id’s key, or the key and the variant of a payment without an id. */
-type DoneRow = Hex | Pick<Payment, 'key' | 'variant'>
+/** The rows of an id, by its key, or the row of a payment without an id. */
+type Wanted = Hex | Pick<Payment, 'key' | 'variant'>
 
 /** Keeps the record of payments. The rules that change it are pure functions in `protocol/payments`. */
 export interface PaymentStore {
   /**
-   * Changes a job’s unpaid rows, and these `done` ones, in one transaction. The open items that then stand for no payment
+   * Changes a job’s outstanding rows and the `wanted` ones in one transaction. The open items that then stand for no payment
    * are superseded. Returns the new rows.
    */
-  changePayments(job: PaymentJob, done: readonly DoneRow[], atMs: number, change: PaymentChange): Promise<Payment[]>
-  /** Returns a job’s unpaid rows. */
-  unpaidPayments(job: PaymentJob): Promise<Payment[]>
+  changePayments(job: PaymentJob, wanted: readonly Wanted[], atMs: number, change: PaymentChange): Promise<Payment[]>
+  /** Returns a job’s unpaid rows. A dismissed id is left out unless it is `wanted`, because those accumulate. */
+  unpaidPayments(job: PaymentJob, wanted?: readonly Hex[]): Promise<Payment[]>
   /** Returns all of a job’s rows. */
   allPayments(job: PaymentJob): Promise<Payment[]>
-  /** Returns the jobs of open deployments that have due or held rows, with each deployment’s newest version. */
-  jobsWithUnpaidPayments(): Promise<(PaymentJob & { version: number })[]>
+  /**
+   * Returns the jobs of open deployments that have due or held rows, with each deployment’s newest version. `endedRuns` have ended by
+   * `endedByMs` without a delivery, and have left due rows without an open item.
+   */
+  jobsWithUnpaidPayments(endedByMs: number): Promise<z.output<typeof jobsSchema>>
 }
 
-const jobsSchema = z.array(z.object({ deployment: hex, chain: z.string(), safe: hex, job: hex, version: z.int() }))
+const jobsSchema = z.array(
+  z.object({
+    deployment: hex,
+    chain: z.string(),
+    safe: hex,
+    job: hex,
+    version: z.int(),
+    endedRuns: z.array(z.object({ id: hex, isPolled: z.boolean() })),
+  }),
+)
 const rowsSchema = z.array(z.object({ row: z.record(z.string(), z.unknown()) }))
 const idsSchema = z.array(z.object({ id: hex }))
 const slotsSchema = z.array(z.object({ run: hex, slot: z.int() }))
@@ -44,11 +56,13 @@ const isOfJob = ({ deployment, chain, safe, job }: PaymentJob) =>
 const isAmong = (rows: readonly Pick<Payment, 'key' | 'variant'>[]) =>
   Prisma.sql`(key, variant) in (select * from unnest(${rows.map(({ key }) => key)}::text[], ${rows.map(({ variant }) => variant)}::text[]))`
 
-async function loadRows(db: Transaction, job: PaymentJob, done: readonly DoneRow[]): Promise<Payment[]> {
-  const wanted = done.map((row) => (typeof row === 'string' ? { key: row, variant: '' } : row))
+async function loadRows(db: Transaction, job: PaymentJob, wanted: readonly Wanted[]): Promise<Payment[]> {
+  const keys = wanted.filter((row) => typeof row === 'string')
+  const calls = wanted.filter((row) => typeof row !== 'string')
   const rows = await db.$queryRaw`select to_jsonb(p) as row from (
-      select * from payment where ${isOfJob(job)} and done_ms is null
-      union all select * from payment where ${isOfJob(job)} and done_ms is not null and ${isAmong(wanted)}) p
+      select * from payment where ${isOfJob(job)} and done_ms is null and (dismissed_ms is null or key = ${zeroHash})
+      union select * from payment where ${isOfJob(job)} and key = any(${keys}::text[]) and key <> ${zeroHash}
+      union select * from payment where ${isOfJob(job)} and ${isAmong(calls)}) p
     order by item_run_number, item_slot, key, variant`
   return parseRows(rows)
 }
@@ -109,21 +123,25 @@ const supersedeEmptyItems = (tx: Transaction, job: PaymentJob, atMs: number) => 
 
 /** Implements `PaymentStore` in Postgres. */
 export const createPaymentStore = (db: Database): PaymentStore => ({
-  changePayments: (job, done, atMs, change) =>
+  changePayments: (job, wanted, atMs, change) =>
     db.$transaction(async (tx) => {
       await tx.$executeRaw`select lock_payments(${job.deployment})`
-      const stored = await loadRows(tx, job, done)
+      const stored = await loadRows(tx, job, wanted)
       const rows = await withSlots(tx, change(stored, await findActiveRuns(tx, stored)))
       await saveRows(tx, job, stored, rows)
       await supersedeEmptyItems(tx, job, atMs)
       return rows
     }),
-  unpaidPayments: (job) => loadRows(db, job, []),
+  unpaidPayments: async (job, wanted = []) => (await loadRows(db, job, wanted)).filter((row) => !isDone(row)),
   allPayments: async (job) => parseRows(await db.$queryRaw`select to_jsonb(p) as row from payment p where ${isOfJob(job)}`),
-  jobsWithUnpaidPayments: async () =>
+  jobsWithUnpaidPayments: async (endedByMs) =>
     jobsSchema.parse(
-      await db.$queryRaw`select d.id as deployment, chain, safe, job, d.version
-        from (select distinct deployment_id, chain, safe, job from payment where state in ('due', 'held')) unpaid
+      await db.$queryRaw`select d.id as deployment, chain, safe, job, d.version, (
+          select coalesce(jsonb_agg(jsonb_build_object('id', id, 'isPolled', id = any(polled_runs))), '[]') from run
+          where id = any(runs) and ended_ms <= ${endedByMs} and status not in ('settled', 'partly_settled')) as "endedRuns"
+        from (select deployment_id, chain, safe, job, array_agg(distinct run_id) filter (where state = 'due' and item_run_id is null) as runs,
+            coalesce(array_agg(distinct run_id) filter (where is_polled and run_id is not null), '{}') as polled_runs
+          from payment where state in ('due', 'held') and dismissed_ms is null group by 1, 2, 3, 4) unpaid
         join deployment d on d.id = deployment_id and d.status <> 'closed'`,
     ),
 })

@@ -3,7 +3,7 @@ import { type PollLoop, startPollLoop } from '../../async/poll-loop'
 import { untilAborted } from '../../async/wait-at-most'
 import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
-import { dropRemovedJobs } from '../../runs/safe/drop-removed-jobs'
+import { reviewUnpaidPayments } from '../../runs/safe/review-unpaid'
 import { restoredMsOf } from '../watermark'
 import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
@@ -20,7 +20,7 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
   for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs)
   // Paydays come last, because one whose call the nodes have returned needs no second item.
   await checkPaydays(deps, signal)
-  await dropRemovedJobs(deps)
+  await reviewUnpaidPayments(deps)
 }
 
 /** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */

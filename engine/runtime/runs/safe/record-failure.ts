@@ -1,4 +1,3 @@
-import { zeroHash } from 'viem'
 import type { NewOpenItem } from '../../../interfaces'
 import { applyFailure, type Failure, hasPayments } from '../../../protocol/payments/apply-failure'
 import type { PaymentJob } from '../../../protocol/payments/payment'
@@ -15,7 +14,7 @@ export async function recordFailure(
   { item: { slot, cause = UNKNOWN_CAUSE, reason, remedy }, ...failure }: Omit<Failure, 'item' | 'atMs'> & { item: NewOpenItem },
 ): Promise<boolean> {
   const atMs = clock.nowMs()
-  const keys = failure.requests.flatMap(({ key }) => (key === zeroHash ? [] : key))
+  const keys = failure.requests.map(({ key }) => key)
   const rows = await store.changePayments(job, keys, atMs, (stored, activeRuns) =>
     applyFailure(stored, activeRuns, { ...failure, item: { slot, cause, reason, remedy }, atMs }),
   )

@@ -1,6 +1,5 @@
 // A run records its payments before anybody signs, so that the record does not depend on how the run ends.
 
-import { type Hex, zeroHash } from 'viem'
 import type { SettleAccount } from '../../../../bricks/kit'
 import type { AccountRow } from '../../../../bricks/kit/definition/account'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -95,12 +94,13 @@ async function saveReading(
 ): Promise<void> {
   const job = paymentJobOf(run, account)
   const atMs = deps.clock.nowMs()
-  const keys = new Set<Hex>([...reading.requests, ...done].map(({ key }) => key))
-  keys.delete(zeroHash)
+  const keys = new Set([...reading.requests, ...done].map(({ key }) => key))
   await deps.store.changePayments(job, [...keys], atMs, (stored, activeRuns) =>
     applyReading(applyDone(job, stored, done, atMs), activeRuns, { ...reading, run, atMs }),
   )
-  await supersedeReleasedItems(deps, run, account, reading.requests)
+  // A due row has no open item until its run ends, so it replaces an earlier one only then.
+  const accounted = reading.requests.filter(({ key, hold }) => hold !== undefined || reading.records.has(key))
+  await supersedeReleasedItems(deps, run, account, accounted)
 }
 
 /** Closes the items of earlier releases whose payments all have rows now. */

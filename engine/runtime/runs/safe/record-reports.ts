@@ -50,14 +50,11 @@ export async function recordReports(
     const transactions = await findPayingTransactions(deps, reports)
     const done = reports.flatMap((report) => doneIdsOf(loaded, requestsOf(report, names), records, transactions))
     if (done.length > 0) await recordDone(deps, job, done)
-    await supersedeReleasedItems(
-      deps,
-      run,
-      job,
-      reports.flatMap((report) => requestsOf(report, names)),
-    )
+    const list = outcome.lists?.get(node)
+    const listed = list ? list.rows.map((row) => requestOf(row, [], '')) : requestsOf(first, names)
+    await supersedeReleasedItems(deps, run, job, listed)
 
-    const isPolled = isPolledBy(run, outcome.lists?.get(node))
+    const isPolled = isPolledBy(run, list)
     const hasStateIds = paymentIdOf(bundle.content, deps.catalogue, node)?.main?.origin === 'state'
     for (const report of reports) {
       const item = openItems.find(({ slot }) => slot === report.slot.report.slot)

@@ -115,7 +115,7 @@ async function claimFailure(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRe
   const cause = failureOf(slot)?.code ?? slot.review?.mismatch?.code ?? slot.state
   const keys = new Set(batch.items.map(({ key }) => key))
   const isOfReport = (row: Payment) => keys.has(row.key) && !isDone(row)
-  const rows = await deps.store.changePayments(job, [], deps.clock.nowMs(), (stored) =>
+  const rows = await deps.store.changePayments(job, [...keys], deps.clock.nowMs(), (stored) =>
     stored.map((row) => (isOfReport(row) && isUnreported(row, cause, run.id) ? withReport(row, cause, run.id) : row)),
   )
   const unpaid = rows.filter(isOfReport)
