@@ -10,8 +10,9 @@ const PAGE_SIZE = 5_000
 
 /** The file has a line for each transfer and nothing else, so only its name can say that it lacks some. */
 function fileNameOf(id: string, { month, from, to, state }: StatementQuery, gaps: PaymentList['gaps']): string {
-  const shortcoming = isIncomplete(gaps) ? 'incomplete' : 'so-far'
-  const parts = ['payments', id.slice(2, 10), month, from && `from-${from}`, to && `to-${to}`, state, gaps.length > 0 && shortcoming]
+  const isOpen = gaps.some(({ code }) => code === 'period_open')
+  const shortcoming = isIncomplete(gaps) ? 'incomplete' : isOpen && 'so-far'
+  const parts = ['payments', id.slice(2, 10), month, from && `from-${from}`, to && `to-${to}`, state, shortcoming]
   return `${parts.filter(Boolean).join('-')}.csv`
 }
 

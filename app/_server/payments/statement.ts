@@ -30,6 +30,7 @@ export async function readStatement<Pages>(deployment: string, query: StatementQ
   if ((await database().deployment.count({ where: { id: deployment } })) === 0) throw deploymentUnknown(deployment)
   const accounts = (await findVersions(deployment)).flatMap((version) => version.accounts)
   const writeAmount = await loadAmountWriter(accounts)
+  const mayApprove = accounts.some(({ calls }) => calls.some(({ spender }) => spender !== undefined))
   const period = periodOf(query)
   const scope = { deployment, ...period }
 
@@ -60,7 +61,7 @@ export async function readStatement<Pages>(deployment: string, query: StatementQ
       pages,
       totals: totals.map((total) => ({ chain: total.chain, ...writeAmount(total.chain, total) })),
       counts,
-      gaps: findStatementGaps({ period, jobs, withoutAmount: counts.withoutAmount, nowMs: Date.now() }),
+      gaps: findStatementGaps({ period, jobs, withoutAmount: counts.withoutAmount, mayApprove, nowMs: Date.now() }),
     }
   }
   return database().$transaction(readSnapshot, { isolationLevel: 'RepeatableRead', timeout: SNAPSHOT_TIMEOUT_MS })

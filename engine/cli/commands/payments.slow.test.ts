@@ -13,7 +13,7 @@ import { newPayment, type Payment, type PaymentJob } from '../../protocol/paymen
 import { deployGraph, type Installation } from '../../runtime/testing/installation.fixture'
 import { secondGeneration } from '../../runtime/testing/second-generation.fixture'
 import { createClient } from '../../sdk/client'
-import { payListGraph, payListSettings } from '../../workflow/compile/safe-calls.fixture'
+import { depositSettings, manualCallsGraph, payListGraph, payListSettings } from '../../workflow/compile/safe-calls.fixture'
 import { type Interceptor, serveApi } from '../deploying/api.fixture'
 import { main } from '../main'
 
@@ -135,6 +135,18 @@ test('a statement says what it may lack', async () => {
   const { headers } = await download('month=2020-01')
   expect(headers.get('statement-gaps')).toBe('search_behind, amounts_missing')
   expect(headers.get('content-disposition')).toContain('2020-01-incomplete.csv')
+})
+
+test('a statement says that it leaves out what an approval lets a spender take', async () => {
+  const settings = depositSettings({ safe: SAFE, token: TOKEN, vault: PAYEE })
+  const terms = { ...secondGeneration(), targets: { pay: [{ chain: CHAIN, contract: 'safe' }] } }
+  const deployment = await deployGraph(installation, manualCallsGraph(settings, { amount: '7' }), ++deployments, terms)
+  job = { ...job, deployment, job: hashOf(settings.job) }
+  await coverUntil(FEBRUARY_MS)
+  expect(await phat('--month', '2020-01')).toMatchObject({ code: 0, warnings: expect.stringContaining('through an approval') })
+  const { headers } = await download('month=2020-01')
+  expect(headers.get('statement-gaps')).toBe('approvals_excluded')
+  expect(headers.get('content-disposition')).toContain('2020-01.csv')
 })
 
 test('the statement of a closed deployment is complete once the search has passed its last report', async () => {

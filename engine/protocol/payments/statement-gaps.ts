@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { formatStatementTime, type Period } from './statement'
 
 export const statementGapSchema = z.object({
-  code: z.enum(['period_open', 'search_behind', 'history_missing', 'amounts_missing']).meta({
+  code: z.enum(['period_open', 'search_behind', 'history_missing', 'amounts_missing', 'approvals_excluded']).meta({
     description:
-      '`period_open`: the period has not ended, and nothing else is missing at its end. `search_behind`, `history_missing`: the chain has not been searched for the end or the start of the period. `amounts_missing`: the totals lack paid rows.',
+      '`period_open`: the period has not ended, and nothing else is missing at its end. `search_behind`, `history_missing`: the chain has not been searched for the end or the start of the period. `amounts_missing`: the totals lack paid rows. `approvals_excluded`: a version may approve tokens, and what a spender takes is never listed.',
   }),
   message: z.string(),
 })
@@ -36,12 +36,15 @@ interface StatementFacts {
   jobs: readonly (JobCoverage | undefined)[]
   /** How many paid rows have no transfers. */
   withoutAmount: number
+  /** Whether any version permits an approval of tokens. */
+  mayApprove: boolean
   nowMs: number
 }
 
 /** Says why a statement may lack payments. A statement without gaps is complete. */
-export function findStatementGaps({ period, jobs, withoutAmount, nowMs }: StatementFacts): StatementGap[] {
-  return [gapAtEnd(period, jobs, nowMs), gapAtStart(period, jobs), gapInAmounts(withoutAmount)].filter((gap) => gap !== undefined)
+export function findStatementGaps({ period, jobs, withoutAmount, mayApprove, nowMs }: StatementFacts): StatementGap[] {
+  const gaps = [gapAtEnd(period, jobs, nowMs), gapAtStart(period, jobs), gapInAmounts(withoutAmount), gapOfApprovals(mayApprove)]
+  return gaps.filter((gap) => gap !== undefined)
 }
 
 function gapAtEnd({ untilMs = Number.POSITIVE_INFINITY }: Period, jobs: StatementFacts['jobs'], nowMs: number): StatementGap | undefined {
@@ -72,5 +75,14 @@ function gapInAmounts(count: number): StatementGap | undefined {
   return { code: 'amounts_missing', message: `The total is incomplete: it lacks ${payments} cannot be found.` }
 }
 
-/** Whether something is missing that the period’s progress does not explain. */
-export const isIncomplete = (gaps: readonly StatementGap[]): boolean => gaps.some(({ code }) => code !== 'period_open')
+function gapOfApprovals(mayApprove: boolean): StatementGap | undefined {
+  if (!mayApprove) return undefined
+  return {
+    code: 'approvals_excluded',
+    message: 'Tokens that leave the Safe through an approval, as in a deposit or a swap, are not in this list or its total.',
+  }
+}
+
+/** Whether something is missing that a statement should have by now. It never has what leaves through an approval. */
+export const isIncomplete = (gaps: readonly StatementGap[]): boolean =>
+  gaps.some(({ code }) => code !== 'period_open' && code !== 'approvals_excluded')

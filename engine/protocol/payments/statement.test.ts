@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { periodOf } from './statement'
-import { findStatementGaps } from './statement-gaps'
+import { findStatementGaps, isIncomplete } from './statement-gaps'
 
 const at = (time: string) => Date.parse(`${time}Z`)
 
@@ -30,6 +30,11 @@ test.each([
   ['its deployment was closed in', '2027-03-01T00:00', [{ ...searched('2027-01-20T00:02'), expiryMs: at('2027-01-20T00:00') }], []],
   ['has no job', '2027-01-10T12:00', [], []],
 ])('the gaps of a January that %s', (_, now, jobs, codes) => {
-  const gaps = findStatementGaps({ period: periodOf({ month: '2027-01' }), jobs, withoutAmount: 0, nowMs: at(now) })
+  const gaps = findStatementGaps({ period: periodOf({ month: '2027-01' }), jobs, withoutAmount: 0, mayApprove: false, nowMs: at(now) })
   expect(gaps.map(({ code }) => code)).toEqual(codes)
+})
+
+test('a statement says that it leaves out approvals, and is not incomplete for that', () => {
+  const gaps = findStatementGaps({ period: {}, jobs: [], withoutAmount: 0, mayApprove: true, nowMs: 0 })
+  expect([gaps.map(({ code }) => code), isIncomplete(gaps)]).toEqual([['approvals_excluded'], false])
 })

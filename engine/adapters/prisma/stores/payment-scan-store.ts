@@ -38,8 +38,10 @@ export interface PaymentScanStore {
   paymentScans(): Promise<z.output<typeof scanSchema>[]>
   /** Replaces the cursor `previous`, or creates one. Returns false, and changes nothing, if another engine has moved it meanwhile. */
   movePaymentScan(job: PaymentJob, previous: PaymentCursor | undefined, next: PaymentCursor): Promise<boolean>
-  /** Counts the ids that the record has as paid or marked as done. */
-  countDoneIds(job: PaymentJob): Promise<number>
+  /** Counts the ids that the record has as paid or marked as done, apart from those with the keys `except`. */
+  countDoneIds(job: PaymentJob, except?: readonly Hex[]): Promise<number>
+  /** Whether a paid row lacks its transfers or its transaction. */
+  lacksPaymentDetails(job: PaymentJob): Promise<boolean>
   /** Returns, for those of the keys that have a row, their id and whether the run that has paid them is recorded. */
   paymentNames(job: PaymentJob, keys: readonly Hex[]): Promise<z.output<typeof namesSchema>>
   /** Returns every id that the job’s lists have chosen to pay. */
@@ -75,7 +77,12 @@ export const createPaymentScanStore = (db: Database): PaymentScanStore => ({
       : await db.paymentScan.createMany({ data: { ...whereOf(job), ...data }, skipDuplicates: true })
     return count === 1
   },
-  countDoneIds: (job) => db.payment.count({ where: { ...whereOf(job), key: { not: zeroHash }, doneMs: { not: null } } }),
+  countDoneIds: (job, except = []) =>
+    db.payment.count({ where: { ...whereOf(job), key: { notIn: [zeroHash, ...except] }, doneMs: { not: null } } }),
+  async lacksPaymentDetails(job) {
+    const lacking = [{ transfers: { equals: Prisma.AnyNull } }, { txHash: null }]
+    return (await db.payment.count({ where: { ...whereOf(job), state: 'paid', OR: lacking } })) > 0
+  },
   paymentNames: async ({ deployment, chain, safe, job }, keys) =>
     namesSchema.parse(
       await db.$queryRaw`select key, max(id) as id, bool_or(state = 'paid' and run_id is not null) as "hasPayingRun" from payment

@@ -10,7 +10,7 @@ import type { PaymentJob } from '../../../protocol/payments/payment'
 import type { RuntimeDeps } from '../../deps'
 import { readKeys } from '../../runs/safe/read-module'
 import { recordDone } from '../../runs/safe/record-done'
-import { type ChainPass, readPage } from './chain-pass'
+import { type ChainPass, canContinue, readPage } from './chain-pass'
 import { keyOfId, withIds } from './find-ids'
 import type { JobScan } from './followed-jobs'
 import { readModuleEvent } from './module-events'
@@ -25,6 +25,16 @@ export async function readUsage(pass: ChainPass, { safe, job }: PaymentJob, at: 
   return { wasGranted: rulesHash !== zeroHash, keysUsed: Number(keysUsed) }
 }
 
+/** Whether every payment of a job has an id, so that the module counts it. */
+export const hasOnlyIds = ({ accounts }: JobScan): boolean => accounts.every(({ ids }) => ids)
+
+/** Whether the record has each of a job’s payments with its amount and transaction, so that a search could add nothing. */
+export async function isFullyRecorded({ store }: RuntimeDeps, pass: ChainPass, scan: JobScan): Promise<boolean> {
+  if (!hasOnlyIds(scan)) return false
+  const { keysUsed } = await readUsage(pass, scan, pass.head)
+  return (await store.countDoneIds(scan)) >= keysUsed && !(await store.lacksPaymentDetails(scan))
+}
+
 /**
  * Compares the record’s ids with the module’s count. If some may be missing, it first asks the module about every id that the database
  * knows, which needs no logs.
@@ -35,22 +45,32 @@ export async function checkIds(deps: RuntimeDeps, pass: ChainPass, scan: JobScan
   await recordStoredIds(deps, pass, scan)
   const recorded = await deps.store.countDoneIds(scan)
   if (recorded >= keysUsed) return 'complete'
-  // The ids of later blocks are not expected in the record.
-  if (scan.cursor.block !== pass.final.number) return 'unknown'
-  const atFinal = await readUsage(pass, scan, pass.final).catch((error: unknown) => {
+  // The ids of the blocks after the cursor are not expected in the record.
+  const atCursor = scan.cursor.block === pass.final.number ? await readFinalUsage(pass, scan) : null
+  if (atCursor) return recorded >= atCursor.keysUsed ? 'complete' : 'missing'
+  const newer = await findNewerKeys(pass, scan)
+  if (!newer) return 'unknown'
+  return (await deps.store.countDoneIds(scan, newer)) + newer.length >= keysUsed ? 'complete' : 'missing'
+}
+
+/** Returns null if the node has pruned the state of the final block. */
+function readFinalUsage(pass: ChainPass, job: PaymentJob) {
+  return readUsage(pass, job, pass.final).catch((error: unknown) => {
     if (isPrunedHistoryError(Fault.from(error))) return null
     throw error
   })
-  if (atFinal) return recorded >= atFinal.keysUsed ? 'complete' : 'missing'
-  const newer = await countNewerKeys(pass, scan)
-  return newer !== undefined && recorded + newer < keysUsed ? 'missing' : 'unknown'
 }
 
-/** Returns how many ids the blocks after the final one may have used, or undefined if one page does not show that. */
-async function countNewerKeys(pass: ChainPass, job: PaymentJob): Promise<number | undefined> {
-  const first = pass.final.number + 1n
-  const page = first <= pass.head.number ? await readPage(pass, [job], first, pass.head.number) : null
-  return page?.from === first ? page.logs.filter((log) => readModuleEvent(log).kind !== 'spent').length : undefined
+/** Returns the keys that the blocks after the cursor have used, or undefined if this pass cannot search them all. */
+async function findNewerKeys(pass: ChainPass, scan: JobScan): Promise<Hex[] | undefined> {
+  const keys = new Set<Hex>()
+  for (let last = pass.head.number; last > scan.cursor.block; ) {
+    const page = canContinue(pass) ? await readPage(pass, [scan], scan.cursor.block + 1n, last) : null
+    if (!page) return undefined
+    for (const event of page.logs.map(readModuleEvent)) if (event.kind !== 'spent') keys.add(event.key)
+    last = page.from - 1n
+  }
+  return [...keys]
 }
 
 async function recordStoredIds(deps: RuntimeDeps, pass: ChainPass, scan: JobScan): Promise<void> {

@@ -30,6 +30,12 @@ async function sync() {
   await syncPayments(deps)
 }
 
+/** Lets more time pass on the chain than a cursor waits after a failed request. */
+async function outlastWait() {
+  await payments.pass(HOUR_MS)
+  await miner.mine({ blocks: 1 })
+}
+
 async function openJob(graph?, safe?) {
   const own = safe ?? (await openSafe(payments.url))
   const job = await payments.deploy(own, graph?.(own) ?? payments.listGraph(own, {}, 2))
@@ -242,12 +248,14 @@ test('without logs, known ids are settled, and the cursor says whether others ma
   await list.run({ 1: '10' })
   await tips.run()
   await query('delete from payment where deployment_id = $1', [list.queue.id])
+  await outlastWait()
   const search = vi.spyOn(chain, 'logs').mockRejectedValue(refusal('the method eth_getLogs does not exist'))
   await sync()
   expect(await list.rows()).toMatchObject([{ id: '1', state: 'paid', transfers: null, tx_hash: null }])
   expect((await list.cursor()).unsearched_until_ms, 'the module has counted no other id').toBeNull()
   expect((await tips.cursor()).unsearched_until_ms).toBe(String((await chain.final()).timeMs))
   await list.markDone('unknown')
+  await outlastWait()
   await sync()
   expect((await list.cursor()).unsearched_until_ms).not.toBeNull()
 
