@@ -21,6 +21,13 @@ export function polledPaymentOf(content: Content, catalogue: Catalogue, node: st
   return sources.length > 0 || id.sources.every(({ origin }) => origin === 'constant') ? 'list' : undefined
 }
 
+/** Whether no value of the trigger reaches a step, so that every run pays the same, whichever message or event has started it. */
+export function isOnlyStartedByTrigger(content: Content, catalogue: Catalogue, node: string): boolean {
+  const inputs = Object.keys(content.plan.steps.find(({ id }) => id === node)?.inputs ?? {}).filter((name) => name !== 'run')
+  const upstream = inputs.flatMap((input) => stepsBehind(content, node, input))
+  return upstream.every(({ brick, version }) => findBrick(catalogue, brick, version)?.kind !== 'trigger')
+}
+
 /** Returns the steps whose values reach one input of a step. */
 function stepsBehind({ plan }: Content, node: string, input: string) {
   const inputsOf = (id: string | undefined) => plan.steps.find((step) => step.id === id)?.inputs ?? {}

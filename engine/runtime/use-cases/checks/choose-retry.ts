@@ -10,7 +10,7 @@ import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { polledPaymentOf } from '../../../workflow/compile/polled-payment'
+import { isOnlyStartedByTrigger, polledPaymentOf } from '../../../workflow/compile/polled-payment'
 import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -41,9 +41,8 @@ export async function chooseRetry(
   const { run, slot } = origin
   const old = await loadVersion(deps, id, run.version)
   const job = await findJob(deps, old, { run: run.id, slot })
-  // A recovered run has no kind that says what started it, but its version’s trigger does.
-  const { delivery, watch, form } = triggerOf(old.bundle.content, deps.catalogue) ?? {}
-  const polled = job && !delivery && !watch && polledPaymentOfJob(deps, old, job)
+  const { form } = triggerOf(old.bundle.content, deps.catalogue) ?? {}
+  const polled = job && polledPaymentOfJob(deps, old, job)
   if (!polled) return SIGN_STORED
   // A source of single payments moves on to other ids, and then only the report knows this one. A reading with its id closes the item.
   if (polled === 'payment' && (form || (await wasReadSince(deps, run)))) return SIGN_STORED
@@ -77,9 +76,15 @@ async function findJob({ store, catalogue }: Deps, version: LoadedVersion, repor
   return batch && jobKeyOf({ chain: call.chain, safe: batch.safe, job: batch.job })
 }
 
+/** A run with a message or an event of its own pays for that, unless it only starts the reading of a list that every run reads. */
 function polledPaymentOfJob({ catalogue }: Deps, { bundle: { content } }: LoadedVersion, job: string) {
   const write = content.settlements.find(({ account }) => account && jobKeyOf(account) === job)
-  return write && polledPaymentOf(content, catalogue, write.node)
+  if (!write) return undefined
+  const polled = polledPaymentOf(content, catalogue, write.node)
+  // A recovered run has no kind that says what started it, but its version’s trigger does.
+  const { delivery, watch } = triggerOf(content, catalogue) ?? {}
+  if (!delivery && !watch) return polled
+  return polled === 'list' && isOnlyStartedByTrigger(content, catalogue, write.node) ? polled : undefined
 }
 
 /** Whether a later run has agreed on what the sources show, and has got far enough to replace an item with the same id. */
