@@ -19,6 +19,8 @@ import type { Job } from './ledger.fixture'
 import { graphOf, ROUND_MS } from './workflows.fixture'
 
 const ACT_LIFE_MS = 600_000
+/** The codes with which a manual run may be refused. */
+export const BUSY = ['not_running', 'run_under_way']
 
 type Action =
   | { action: 'pause' | 'resume'; catchUp?: true }

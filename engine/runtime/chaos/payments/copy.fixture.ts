@@ -4,11 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Hex } from 'viem'
 import { vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
+import { openDatabase } from '../../../adapters/prisma/client'
+import { loadStatementRows, loadStatementTotals } from '../../../adapters/prisma/queries/payment-statement'
 import { createStore } from '../../../adapters/prisma/store'
 import { createTestDatabase } from '../../../adapters/prisma/test-database'
 import { startContractCreator } from '../../chain-triggers/request-contracts'
 import { chainOf } from '../../deps'
 import { pruneBatch } from '../../maintenance/retention'
+import { syncPayments } from '../../payments/sync/sync-payments'
 import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
 import { lowerAddress } from '../../relayer/relay'
 import { eventually } from '../../testing/requests.fixture'
@@ -44,6 +47,7 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
   copyFileSync(path.join(installation.settings.phatDir, 'keys.json'), path.join(phatDir, 'keys.json'))
   const settings = { ...installation.settings, phatDir, ...(database && { databaseUrl: database.url, workersUrl: database.workersUrl }) }
   const store = createStore(settings.databaseUrl, { connections: 4 })
+  const reader = openDatabase(settings.databaseUrl, 1)
   const timeouts = { ...coordinator.deps.timeouts, observeMs: MEMBER_TIMEOUT_MS, attestMs: MEMBER_TIMEOUT_MS }
   const deps = { ...coordinator.deps, store, timeouts, log }
   const engine = await openModelEngine({ ...coordinator, deps, installation: { ...installation, settings } }, OPERATORS)
@@ -98,6 +102,13 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
       for (const node of await connectedNodes(engine.deps()))
         await sendCopies(engine.deps(), node, await store.dueCopies([node.address], clock.nowMs(), 100))
     },
+    syncPayments: () => syncPayments(engine.deps()),
+    /** Reads a job’s paid rows of all time and their total, as its page does. */
+    async readStatement({ deployment }: Job) {
+      const { rows } = await loadStatementRows(reader, { deployment }, { filter: 'paid', limit: 1_000 })
+      const { totals } = await loadStatementTotals(reader, { deployment })
+      return { paid: rows, total: totals.reduce((sum, { amount }) => sum + BigInt(amount), 0n) }
+    },
     /** Applies the strictest retention, and returns how many runs it has deleted. */
     async prune(): Promise<number> {
       const countRuns = async () => (await store.runs({ limit: 10_000 })).length
@@ -115,7 +126,7 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
       ),
     backUp: async (): Promise<Backup> => ({ saved: await engine.backUp(), memory: new Set(memory) }),
     async close() {
-      await Promise.all([engine.close(), store.close()])
+      await Promise.all([engine.close(), store.close(), reader.$disconnect()])
       await database?.drop()
     },
   }

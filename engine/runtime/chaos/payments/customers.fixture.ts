@@ -1,17 +1,18 @@
 import { signedMessage, started } from '../../testing/webhook.fixture'
 import { count } from '../model/ledger.fixture'
-import { act, refusedAs } from './acts.fixture'
+import { act, BUSY, refusedAs } from './acts.fixture'
 import type { Copy } from './copy.fixture'
-import { fieldsOf, type Job, newOrder, type Order } from './ledger.fixture'
+import { isBetweenAttempts } from './edits.fixture'
+import { fieldsOf, type Job, newOrder, nextOrder, type Order } from './ledger.fixture'
+import { extendList } from './pay-rounds.fixture'
 import { PAYDAYS_MS } from './workflows.fixture'
 import type { World } from './world.fixture'
 
-/** `repeat` sends the last message again as it was. `change` signs it again, or makes a source replace its last order even if unpaid. */
+/**
+ * `repeat` sends the last message again as it was. `change` signs it again, or makes a source replace its last order even if unpaid. In a
+ * list with rounds, `order` starts a round, and `repeat` adds a person to the newest one.
+ */
 export type CustomerMove = 'none' | 'order' | 'repeat' | 'change' | 'outage'
-
-const FIRST_ID = 700_000_000
-const IDS_PER_JOB = 1_000
-const BUSY = ['not_running', 'run_under_way']
 
 /** Sends an order’s message, by default with a new signature, and records the reply. Returns whether it was accepted. */
 export async function sendMessage({ clock, note }: World, { engine, memory }: Copy, job: Job, order: Order, isSignedAgain = true) {
@@ -41,7 +42,7 @@ async function press({ clock, note }: World, { engine, memory }: Copy, job: Job,
 
 async function placeOrder(world: World, copy: Copy, job: Job) {
   const { work } = job.workflow
-  const order = newOrder(FIRST_ID + IDS_PER_JOB * world.jobs.indexOf(job) + job.orders.length, world.clock.nowMs())
+  const order = nextOrder(job, world.clock.nowMs())
   const last = job.orders.at(-1)
   if (work === 'payday') return
   if (work === 'instalment') return void (await press(world, copy, job))
@@ -59,9 +60,14 @@ export async function playCustomer(world: World, copy: Copy, job: Job, move: Cus
   const { work } = job.workflow
   const last = job.orders.at(-1)
   job.isSourceDown = move === 'outage'
+  if (job.workflow.rounds) {
+    if (move === 'order' || move === 'repeat') await extendList(world, copy, job, move === 'order' ? 'round' : 'person')
+    return
+  }
   if (move === 'order') await placeOrder(world, copy, job)
   if (work === 'message' && last && (move === 'repeat' || move === 'change')) await sendMessage(world, copy, job, last, move === 'change')
   if ((work === 'newest' || work === 'list') && last && move === 'change') {
+    if (work === 'list' && !(await isBetweenAttempts([copy], job))) return
     last.isWithdrawn = true
     count(world.tally, 'sources that replace an order')
     await placeOrder(world, copy, job)

@@ -1,10 +1,11 @@
 // Which orders an open item accounts for. It must lead the owner to them, so a fence or a general warning accounts for none.
 
 import { paydayOfItem } from '../../../protocol/paydays/late-run'
+import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { isSlotTaken } from '../../../protocol/record/failed-deliveries'
 import type { ListedItem } from '../model/database.fixture'
 import type { Copy } from './copy.fixture'
-import { type Job, mentions, type Order } from './ledger.fixture'
+import { type Job, mentions, type Order, rowIdOf } from './ledger.fixture'
 import type { World } from './world.fixture'
 
 const BLOCK_RANGE = /blocks (?:(\d+)|up) to (\d+)/
@@ -14,6 +15,8 @@ export interface Item extends ListedItem {
   /** `lost` stands for all requests or events of a period, and `repeat` for a call that equals one which the chain shows. */
   kind: 'fence' | 'lost' | 'repeat' | 'own'
   orders: Order[]
+  /** The orders that it names as unpaid. */
+  named: Order[]
   /** Whether the chain has another call under its run’s id, so that a retry must declare it unpaid. */
   needsDeclaration?: boolean
 }
@@ -21,10 +24,18 @@ export interface Item extends ListedItem {
 /** Returns a job’s open items, as its owner reads them. */
 export async function listItems(world: World, { engine, memory }: Copy, job: Job): Promise<Item[]> {
   const foreign = [...job.reports.keys()].filter((calldata) => !memory.has(calldata)).join()
-  async function read(item: ListedItem): Promise<Item> {
+  const namedBy = ({ reason }: ListedItem) =>
+    job.workflow.work === 'instalment' ? [] : job.orders.filter((order) => reason.toLowerCase().includes(rowIdOf(order)))
+  async function read(listed: ListedItem): Promise<Item> {
+    const item = { ...listed, named: namedBy(listed) }
     if (item.key === 'fence') return { ...item, kind: 'fence', orders: [] }
     const paydayMs = paydayOfItem(item.key)
-    if (paydayMs) return { ...item, kind: 'own', orders: job.orders.filter(({ owedMs }) => owedMs === paydayMs) }
+    if (paydayMs) {
+      const orders = job.orders.filter(({ owedMs }) => owedMs === paydayMs)
+      return { ...item, kind: 'own', orders, named: orders }
+    }
+    // The item of one row accounts for no other row of its run.
+    if (item.slot >= FIRST_OWN_SLOT && job.workflow.work === 'list') return { ...item, kind: 'own', orders: item.named }
     const { run, events } = await engine.api().getRun(item.run)
     const hasCode = (code: string) => JSON.stringify(events).includes(`"code":"${code}"`)
     if (hasCode('messages_lost') || hasCode('runs_lost')) {
@@ -44,7 +55,7 @@ export async function listItems(world: World, { engine, memory }: Copy, job: Job
     const shown = JSON.stringify([run.input, item.reason, ownReports.length > 0 ? ownReports : reports])
     const isAbout = (order: Order) =>
       mentions(shown, order) ||
-      (job.workflow.work !== 'instalment' && item.reason.includes(String(order.id))) ||
+      item.named.includes(order) ||
       order.accepted.some((one) => one.run === item.run && memory.has(one)) ||
       job.retries.get(item.run)?.includes(order) ||
       (job.workflow.work === 'payday' && run.dueMs === order.owedMs)

@@ -8,17 +8,18 @@ import { act, deploy, refusedAs, statusOf } from './acts.fixture'
 import type { Copy } from './copy.fixture'
 import { sendMessage } from './customers.fixture'
 import { type Item, listItems } from './items.fixture'
-import type { Job } from './ledger.fixture'
+import { type Job, listedOrders } from './ledger.fixture'
+import { continueRound } from './pay-rounds.fixture'
 import { checkFence } from './rule.fixture'
 import { graphOf, WORKFLOWS, type Workflow, type WorkflowName } from './workflows.fixture'
 import type { World } from './world.fixture'
 
-/** To `attend` is to end a pause, and to do what each open item says. */
-export type OwnerMove = 'none' | 'attend' | 'pause' | 'upgrade' | 'nameOperators'
+/** To `attend` is to end a pause, and to do what each open item says. It retries the newest item, and `attendOldest` the oldest. */
+export type OwnerMove = 'none' | 'attend' | 'attendOldest' | 'pause' | 'upgrade' | 'nameOperators'
 export type Committee = 'simulated workers' | 'nodes' | 'simulated workers, then nodes'
 
-/** A downtime leaves many paydays open, and paying them all would show nothing more. */
-const MAX_RETRIES_AT_ONCE = 1
+const FIRST_ID = 700_000_000
+const IDS_PER_JOB = 1_000
 
 /** Deploys a workflow, and has the Safe grant its job. */
 export async function createJob(world: World, { engine, createRequestContract }: Copy, name: WorkflowName, committee: Committee) {
@@ -34,6 +35,8 @@ export async function createJob(world: World, { engine, createRequestContract }:
     name: `${name} on ${committee}`,
     changesToOperators: committee === 'simulated workers, then nodes',
     emitter,
+    paysFromSafe: Boolean(account),
+    firstId: FIRST_ID + IDS_PER_JOB * world.jobs.length,
     orders: [],
     presses: new Set(),
     settled: [],
@@ -47,7 +50,7 @@ export async function createJob(world: World, { engine, createRequestContract }:
 }
 
 /** The owner trusts the list, and retries whatever it offers. The chain is checked only where an item says so. */
-async function attend(world: World, copy: Copy, job: Job) {
+async function attend(world: World, copy: Copy, job: Job, move: OwnerMove) {
   const { engine } = copy
   const items = await listItems(world, copy, job)
   const isPaid = async ({ orders }: Item) => (await Promise.all(orders.map((order) => world.timesPaid(job, order)))).includes(1)
@@ -67,7 +70,9 @@ async function attend(world: World, copy: Copy, job: Job) {
       await dismiss(item, 'senders who repeat after a restore')
     }
   }
-  for (const item of items.filter(({ kind, canRetry }) => kind === 'own' && canRetry).slice(-MAX_RETRIES_AT_ONCE)) {
+  // A downtime leaves many paydays open, and paying them all would show nothing more.
+  const retriable = items.filter(({ kind, canRetry }) => kind === 'own' && canRetry)
+  for (const item of move === 'attendOldest' ? retriable.slice(0, 1) : retriable.slice(-1)) {
     const { run, slot, orders, needsDeclaration } = item
     if (needsDeclaration && (await isPaid(item))) continue
     world.note(job, `the owner retries ${run.slice(0, 8)}: ${item.reason}`)
@@ -77,7 +82,12 @@ async function attend(world: World, copy: Copy, job: Job) {
     if (!reply?.run) continue
     job.retries.set(reply.run, orders)
     count(world.tally, paydayMs ? 'missed paydays that the owner pays' : 'retries')
+    if (item !== retriable.at(-1)) count(world.tally, 'retries of older items')
   }
+  if (job.workflow.rounds !== 'form') return
+  const isRoundOpen = items.some(({ orders }) => listedOrders(job).some((order) => orders.includes(order)))
+  if ((isRoundOpen || job.hasUnreadEdit) && (await continueRound(world, copy, job)))
+    for (const item of items) if (item.kind === 'lost') await dismiss(item, 'rounds that are continued after a restore')
 }
 
 export async function playOwner(world: World, copy: Copy, job: Job, move: OwnerMove) {
@@ -86,11 +96,12 @@ export async function playOwner(world: World, copy: Copy, job: Job, move: OwnerM
   if (job.workflow.isWaivedByPause && (isPaused || move === 'pause'))
     for (const order of job.orders) order.isWithdrawn ||= order.owedMs > job.seenMs
   job.seenMs = world.clock.nowMs()
-  if (move === (isPaused ? 'attend' : 'pause')) {
+  const attends = move === 'attend' || move === 'attendOldest'
+  if (isPaused ? attends : move === 'pause') {
     await act(engine, job, isPaused ? { action: 'resume', ...(job.workflow.work === 'event' && { catchUp: true }) } : { action: 'pause' })
     world.note(job, isPaused ? 'the owner ends the pause' : 'the owner pauses')
   }
-  if (move === 'attend') await attend(world, copy, job)
+  if (attends) await attend(world, copy, job, move)
   const namesOperators = move === 'nameOperators' && job.changesToOperators && !hasNodes
   if (move !== 'upgrade' && !namesOperators) return
   world.note(job, namesOperators ? 'the owner names operators' : 'the owner upgrades')

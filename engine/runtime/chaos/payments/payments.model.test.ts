@@ -9,7 +9,7 @@ const SEEDS = Array.from(
   (_, at) => Number(process.env.PHAT_TEST_SEED ?? 1) + at,
 )
 /** A share of the full run plays only these workflows, beside those of the regressions. */
-const SHORT_RUN_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval']
+const SHORT_RUN_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval', 'roundsByForm']
 const PLAYS_ALL = IS_FULL_RUN || Boolean(process.env.PHAT_TEST_SEED_COUNT)
 const tally = {}
 
@@ -31,6 +31,8 @@ test('the sequences have reached every situation, and have paid most orders', ()
     expect.arrayContaining([
       ...['success messages', 'upgrades', 'changes to operators', 'sources that replace an order', 'fences that the owner lifts'],
       ...['senders who repeat after a restore', 'repeated calls that are not sent', 'missed paydays that the owner pays'],
+      ...['edits of rows that are signed and unpaid', 'rounds that are continued', 'statements with payments'],
+      ...['rounds that pay the same staff again', 'rows that were paid before their correction'],
     ]),
   )
   expect(tally['deleted runs']).toBeGreaterThan(0)

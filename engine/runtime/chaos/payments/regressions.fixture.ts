@@ -50,4 +50,21 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
     jobs: [['event', 'simulated workers']],
     rounds: [{ customers: ['order'] }, { secondCopy: { round: 0 }, customers: ['order'] }],
   },
+  {
+    name: 'the owner retries a list’s expired report after its row has been corrected or cancelled',
+    finalityLag: 20,
+    jobs: [
+      ['listByInterval', 'simulated workers'],
+      ['listByInterval', 'nodes'],
+      ['listByThreshold', 'simulated workers'],
+    ],
+    rounds: [
+      { customers: ['order'], disruption: 'refusals' },
+      { disruption: 'refusals' },
+      { customers: ['outage', 'outage', 'none'], disruption: 'refusals' },
+      { disruption: 'refusals' },
+      { customers: ['outage', 'outage', 'change'], edits: ['recipient', 'cancel', 'none'] },
+      { owners: ['attendOldest'] },
+    ],
+  },
 ]

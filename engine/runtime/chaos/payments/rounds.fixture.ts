@@ -5,11 +5,13 @@ import { payrollAbi } from '../payroll.fixture'
 import { recover } from './acts.fixture'
 import { type Backup, type Copy, openCopy } from './copy.fixture'
 import { enterPaydays, playCustomer } from './customers.fixture'
+import { editRow, isBetweenAttempts } from './edits.fixture'
 import { listItems } from './items.fixture'
 import type { Job } from './ledger.fixture'
 import { playOwner } from './owner.fixture'
-import { checkFence, checkInstalments, isBeyondFence } from './rule.fixture'
+import { checkFence, checkInstalments, checkNewReport, isBeyondFence } from './rule.fixture'
 import type { Round } from './sequences.fixture'
+import { checkStatements } from './statement.fixture'
 import { DOWNTIME_DAYS, ROUND_MS, START_MS } from './workflows.fixture'
 import type { World } from './world.fixture'
 
@@ -55,6 +57,7 @@ export async function openRounds(world: World) {
       for (const report of await copy.reportsOf(job)) {
         if (!copy.memory.has(report.redeliver))
           world.note(job, `${copy === main ? 'signed' : 'the second copy signed'} ${report.run.slice(0, 8)}`)
+        if (!job.reports.has(report.redeliver)) checkNewReport(job, report)
         copy.memory.add(report.redeliver)
         job.reports.set(report.redeliver, report)
       }
@@ -79,7 +82,7 @@ export async function openRounds(world: World) {
   }
 
   async function play(round: Round) {
-    const { customers = [], owners = [], outsiders = [], disruption = 'none', endsWhen = 'final' } = round
+    const { customers = [], owners = [], edits = [], outsiders = [], disruption = 'none', endsWhen = 'final' } = round
     const moveOf = <Move>(moves: Move[], job: Job) => moves[jobs.indexOf(job) % moves.length] ?? 'none'
     if (round.followsDowntime) {
       await chain.mine(1)
@@ -94,6 +97,8 @@ export async function openRounds(world: World) {
     await playAdmin(round)
     for (const job of jobs) {
       await playOwner(world, main, job, moveOf(owners, job))
+      const isEditable = job.workflow.work === 'list' && (await isBetweenAttempts(second ? [main, second.copy] : [main], job))
+      if (isEditable) await editRow(world, job, moveOf(edits, job))
       await playCustomer(world, main, job, moveOf(customers, job))
       if (job.workflow.work === 'list') await world.setAboveThreshold(job, played % 2 === 0)
     }
@@ -111,6 +116,7 @@ export async function openRounds(world: World) {
       if (endsWhen === 'final') await world.finalize()
       await work(main)
     }
+    if (endsWhen === 'final') await checkStatements(world, main)
     for (const job of jobs) await Promise.all([checkInstalments(world, main, job), listItems(world, main, job)])
     played++
   }

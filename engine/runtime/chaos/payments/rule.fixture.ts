@@ -1,12 +1,13 @@
 // The rule: each order is paid once or is an open item, a success is reported only for what the chain shows, and calls are held only if
-// the chain has one that the database lacks. What is owed comes from the ledger, and what is paid from the recipients.
+// the chain has one that the database lacks. Nothing is signed that its list no longer says. What is owed comes from the ledger, and what
+// is paid from the token and the payrolls.
 
 import { count } from '../model/ledger.fixture'
 import type { PublicCalls } from '../model/outsider.fixture'
 import { statusOf } from './acts.fixture'
 import type { Copy } from './copy.fixture'
 import { listItems } from './items.fixture'
-import { type Job, mentions, newOrder } from './ledger.fixture'
+import { isAsListed, isOfOrder, type Job, listedOrders, mentions, newOrder, paysValues } from './ledger.fixture'
 import type { World } from './world.fixture'
 
 /** Counts the calls on the chain whose run has a report that only another copy of the installation has had signed. */
@@ -25,6 +26,17 @@ export async function isBeyondFence(world: World, { memory, engine }: Copy, job:
   const isSignedAgain = [...job.reports.values()].some((other) => other.run !== run && mentions(other.redeliver, order))
   const wasSimulated = job.changesToOperators || !(await statusOf(engine, job)).hasNodes
   return isSignedAgain && wasSimulated && !(await world.submittedRuns()).includes(run)
+}
+
+/** Checks a report that has just been signed. An earlier one stays valid until it expires, whatever the list says by then. */
+export function checkNewReport({ workflow, orders, faults }: Job, { run, redeliver }: PublicCalls) {
+  if (workflow.work !== 'list') return
+  for (const { id, values, formerValues, isWithdrawn } of orders) {
+    const signed = `Run ${run.slice(0, 8)} signed order ${id}`
+    if (isWithdrawn && paysValues(redeliver, values)) faults.add(`${signed} after it was cancelled.`)
+    for (const former of formerValues.filter((one) => paysValues(redeliver, one)))
+      faults.add(`${signed} with ${former.baseUnits} to ${former.to} after that was corrected.`)
+  }
 }
 
 /** Each fence that a copy raises needs a further call that it has not made. */
@@ -60,10 +72,18 @@ export async function checkLedger(world: World, copy: Copy, job: Job, untilMs: n
   const isOwed = (id: number) =>
     workflow.work === 'instalment' ? id <= job.presses.size + job.settled.length : orders.some((one) => one.id === id)
   for (const id of paidIds) if (!isOwed(id)) faults.add(`Order ${id} was paid, and was never owed.`)
+  for (const transfer of workflow.transfers ? await world.transfersOfJob(job) : [])
+    if (!orders.some((order) => isOfOrder(transfer, order))) faults.add(`${transfer.baseUnits} to ${transfer.to} was never owed.`)
+  for (const order of listedOrders(job)) {
+    const isPaidOtherwise = (await world.transfersOf(order)).some((transfer) => !isAsListed(transfer, order))
+    if (!isPaidOtherwise) continue
+    if (items.some(({ named }) => named.includes(order))) count(world.tally, 'rows that were paid before their correction')
+    else faults.add(`Order ${order.id} was paid with its former values, and is no open item.`)
+  }
   for (const order of orders) {
     const { id, announcements, isWithdrawn, owedMs } = order
     const times = await world.timesPaid(job, order)
-    if (times !== 0 && times !== 1) faults.add(`Order ${id} was paid ${times} times.`)
+    if (times > 1) faults.add(`Order ${id} was paid ${times} times.`)
     if (announcements.size > 1) faults.add(`Order ${id} was announced as ${announcements.size} different payments.`)
     if (owedMs > untilMs) continue
     const isOpen = items.some((item) => item.orders.includes(order))

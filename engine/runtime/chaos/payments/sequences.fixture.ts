@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { FINALITY_LAG } from '../../../adapters/evm/full-node.fixture'
 import type { CustomerMove } from './customers.fixture'
+import type { RowEdit } from './edits.fixture'
 import type { Committee, OwnerMove } from './owner.fixture'
 import { WORKFLOWS, type WorkflowName } from './workflows.fixture'
 
@@ -15,6 +16,7 @@ export interface Round {
   /** The moves of each job. A shorter list is repeated. */
   customers?: CustomerMove[]
   owners?: OwnerMove[]
+  edits?: RowEdit[]
   /** How an outsider submits a job’s two newest reports before the relayer. */
   outsiders?: ('none' | 'directly' | 'whileLocked')[]
   disruption?: 'none' | 'kill' | 'drop' | 'reorg' | 'refusals'
@@ -40,10 +42,11 @@ const round = fc.record({
   owners: exactly(
     NAMES.length,
     fc.oneof(
-      { weight: 5, arbitrary: fc.constantFrom('none', 'attend', 'none', 'attend', 'nameOperators') },
+      { weight: 5, arbitrary: fc.constantFrom('none', 'attend', 'none', 'attendOldest', 'nameOperators') },
       { weight: 1, arbitrary: fc.constantFrom('upgrade', 'upgrade', 'pause') },
     ),
   ),
+  edits: exactly(NAMES.length, fc.constantFrom('none', 'none', 'none', 'recipient', 'amount', 'cancel')),
   outsiders: exactly(NAMES.length, fc.constantFrom('none', 'none', 'none', 'none', 'directly', 'whileLocked')),
   disruption: fc.constantFrom('none', 'none', 'none', 'kill', 'kill', 'drop', 'reorg', 'refusals'),
   crashAfterWrites: fc.integer({ min: 1, max: 25 }),

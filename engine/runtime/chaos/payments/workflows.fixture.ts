@@ -32,7 +32,9 @@ type Brick = [id: string, brick: string, version: number, config?: Graph['nodes'
 export interface Workflow {
   /** How work comes to be owed. A source shows only the `newest` order, or a `list` of them. */
   work: 'form' | 'instalment' | 'message' | 'event' | 'newest' | 'list' | 'payday'
-  /** Whether each order is a transfer to a recipient of its own. Otherwise it is a call of the payroll, which records repeats too. */
+  /** Who names the rounds, if its list has no ids. */
+  rounds?: 'form' | 'column'
+  /** Whether each order is a transfer of the token. Otherwise it is a call of the payroll, which records repeats too. */
   transfers?: boolean
   /** Whether a pause waives the paydays in it, because the owner has not said that each is owed. */
   isWaivedByPause?: boolean
@@ -89,9 +91,9 @@ const transfer = ({ token }: Places, to = '{{to}}', amount = '{{amount}}') => ({
   amount,
 })
 const record = ({ payroll }: Places) => ({ action: 'function', contract: payroll, signature: 'pay(uint256 id)' })
-const paysList = (at: Places) => [
+const paysList = (at: Places, config: Brick[3] = { idField: 'id' }) => [
   ...reads(at, 'list', 'json'),
-  safeCalls(at, { forEach: true, idField: 'id', calls: [transfer(at, '{{item.to}}', '{{item.amount}}')] }),
+  safeCalls(at, { forEach: true, calls: [transfer(at, '{{item.to}}', '{{item.amount}}')], ...config }),
 ]
 
 function webhook({ shop }: Places, config: Brick[3] = {}): Brick {
@@ -229,11 +231,32 @@ export const WORKFLOWS = {
     ],
     wires: ['start.amount pay.id', ...tells('start.amount')],
   },
+  roundsByForm: {
+    work: 'list',
+    rounds: 'form',
+    transfers: true,
+    bricks: (at) => [['start', 'form', 1, { fields: { round: 'text' } }], ...paysList(at, { idField: 'to', rounds: 'form' })],
+    wires: [...READS, 'agree.value pay.items', 'start.round pay.round'],
+  },
+  roundsByColumn: {
+    work: 'list',
+    rounds: 'column',
+    transfers: true,
+    bricks: (at) => [INTERVAL, ...paysList(at, { idField: 'to', rounds: 'column', roundField: 'month' })],
+    wires: [...READS, 'agree.value pay.items'],
+  },
 } satisfies Record<string, Workflow>
 
 export type WorkflowName = keyof typeof WORKFLOWS
 
-/** Builds a workflow’s graph. Each revision renames the trigger and the write, and alternates between the versions of Safe calls. */
+/** Successive revisions go through the versions of Safe calls that have a workflow’s settings. */
+function safeCallsVersion({ rounds, owedEachTime }: NonNullable<Brick[3]>, revision: number): number {
+  if (rounds) return 3
+  const versions = owedEachTime ? [2, 3] : [1, 2, 3]
+  return versions[(revision - 1) % versions.length] ?? 3
+}
+
+/** Builds a workflow’s graph. Each revision renames the trigger and the write. */
 export function graphOf({ bricks, wires }: Workflow, places: Places, revision: number): Graph {
   const rename = (id: string) => (id === 'start' || id === 'pay' ? `${id}${revision}` : id)
   return {
@@ -242,7 +265,7 @@ export function graphOf({ bricks, wires }: Workflow, places: Places, revision: n
     nodes: bricks(places).map(([id, brick, version, config = {}]) => ({
       id: rename(id),
       brick,
-      version: brick === 'safe-calls' && (revision % 2 === 0 || config.owedEachTime) ? 2 : version,
+      version: brick === 'safe-calls' ? safeCallsVersion(config, revision) : version,
       config,
       position: { x: 0, y: 0 },
     })),

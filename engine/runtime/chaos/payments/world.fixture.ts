@@ -11,14 +11,15 @@ import { count, type Tally } from '../model/ledger.fixture'
 import { compilePayroll, payrollAbi } from '../payroll.fixture'
 import { compileConsumer } from './consumer.fixture'
 import { createEvents } from './events.fixture'
-import { amountOf, fieldsOf, type Job, type Order, recipientOf } from './ledger.fixture'
+import { fieldsOf, isOfOrder, type Job, listedOrders, type Order } from './ledger.fixture'
+import { compileToken, createTransferReader } from './token.fixture'
 import { ORDER_EVENT, type Places, ROUND_MS, START_MS, type Workflow } from './workflows.fixture'
 
 const BLOCK_MS = 6_000
-const TOKEN_UNIT = 1_000_000
 /** This code emits its calldata as the data of `ORDER_EVENT`. */
 const SHOP_CODE = concat(['0x365f5f377f', toEventSelector(ORDER_EVENT), '0x365fa100'])
 const PAYROLL_CODE = compilePayroll()
+const TOKEN_CODE = compileToken()
 
 export type World = Awaited<ReturnType<typeof openWorld>>
 
@@ -37,7 +38,7 @@ export async function openWorld(finalityLag: number, tally: Tally) {
     const job = jobs.find(({ places }) => url.startsWith(places.origin))
     if (!job) throw new Error(`No job uses ${url}.`)
     if (url.endsWith('/messages')) return receive(job, String(body), headers?.['idempotency-key'] ?? '').then(() => reply)
-    const list = job.orders.filter(({ isWithdrawn }) => !isWithdrawn).map(fieldsOf)
+    const list = listedOrders(job).map(fieldsOf)
     const salary = String(100 + (Math.floor(clock.nowMs() / ROUND_MS) % 60))
     return job.isSourceDown ? { ...reply, status: 404 } : { ...reply, body: JSON.stringify({ list, newest: list.at(-1)?.id, salary }) }
   }
@@ -46,6 +47,7 @@ export async function openWorld(finalityLag: number, tally: Tally) {
   const { substrate, emitOrder, eventsIn } = createEvents(chain, clock)
   const miner = minerOf(installation.anvil.url)
   const safe = await openSafe(installation.anvil.url)
+  await miner.setCode({ address: safe.token, bytecode: TOKEN_CODE })
   await safe.wallet.send({
     to: safe.token,
     data: encodeFunctionData({ abi: quirkyTokenAbi, functionName: 'mint', args: [safe.address, 10n ** 15n] }),
@@ -54,16 +56,13 @@ export async function openWorld(finalityLag: number, tally: Tally) {
 
   const note = (job: Job, text: string) => void job.log.push(`${new Date(clock.nowMs()).toISOString().slice(8, 19)} ${text}`)
 
-  /** Reads from the recipient’s side how often an order has been paid. A wrong amount gives a fraction. */
+  const readTransfers = createTransferReader(chain, safe.token)
+  const transfersOf = async (order: Order) => (await readTransfers()).filter((transfer) => isOfOrder(transfer, order))
+
+  /** Reads from the recipient’s side how often an order has been paid, with any values that its row has had. */
   async function timesPaid({ workflow, places }: Job, order: Order): Promise<number> {
-    if (!workflow.transfers) return (await chain.paidIds(places.payroll)).filter((id) => id === order.id).length
-    const held = await chain.reader.readContract({
-      address: safe.token,
-      abi: quirkyTokenAbi,
-      functionName: 'balanceOf',
-      args: [recipientOf(order)],
-    })
-    return Number(held) / TOKEN_UNIT / amountOf(order)
+    if (workflow.transfers) return (await transfersOf(order)).length
+    return (await chain.paidIds(places.payroll)).filter((id) => id === order.id).length
   }
 
   async function receive(job: Job, body: string, key: string) {
@@ -82,6 +81,12 @@ export async function openWorld(finalityLag: number, tally: Tally) {
     tally,
     note,
     timesPaid,
+    transfersOf,
+    /** Returns the transfers of any amount to a job’s recipients. No two jobs share one. */
+    async transfersOfJob({ orders, places }: Job) {
+      const recipients = orders.flatMap(({ values, formerValues }) => [values, ...formerValues].map(({ to }) => to))
+      return (await readTransfers()).filter(({ to }) => to === places.shop || recipients.includes(to))
+    },
     emitOrder,
     eventsIn,
     async createPlaces({ answers }: Workflow): Promise<Places> {
