@@ -129,7 +129,7 @@ export const roundCodes: Record<string, CodeEntry> = {
   round_invalid: {
     title: 'A round’s name or setting cannot be used',
     cause:
-      'A name must be plain text of up to 60 characters without “@”, or a whole number. Its column cannot be the Id field, and ids in rounds cannot be case-sensitive. The command line signs only with --round start for a new name, or --round continue for an earlier one.',
+      'A name must be plain text of up to 60 characters without “@”, or a whole number. Its column cannot be the Id field, and ids in rounds cannot be case-sensitive. The command line signs only with --round start for a new name, or --round continue for an earlier one. It also needs --accept-warning if the rows repeat an earlier round’s or cannot be shown.',
     remedy: 'Use a name such as “January 2027”, or correct the setting.',
   },
   round_source_invalid: {

@@ -70,7 +70,7 @@ test('a list without ids is paid once in each round that its owner names', async
   await click('Back')
   await dialog.getByLabel('Name of the new round').fill('February')
   await click('Review the rows')
-  await expect(dialog.getByRole('alert')).toContainText('These rows equal those of the round “january”.')
+  await expect(dialog.getByRole('alert')).toContainText('Every row to pay repeats one of the round “january”.')
   await expect(dialog.getByRole('button', { name: 'Sign and start the round' })).toBeDisabled()
   await dialog.getByRole('checkbox').check()
   await click('Sign and start the round')

@@ -29,6 +29,7 @@ const OPTIONS = {
   name: { type: 'string' },
   value: { type: 'string', multiple: true },
   round: { type: 'string' },
+  'accept-warning': { type: 'boolean' },
   pair: { type: 'string', multiple: true },
   margin: { type: 'string' },
   for: { type: 'string' },
@@ -74,7 +75,7 @@ const ACTIONS = [
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
 phat deployments show ID|FILE [--key-file KEY]
-phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--round start|continue] [--follow]
+phat deployments run ID|FILE --key-file KEY [--value NAME=VALUE] [--round start|continue [--accept-warning]] [--follow]
 phat deployments pause|resume|close ID|FILE --key-file KEY
 phat deployments resume ID|FILE --key-file KEY --catch-up
 phat deployments release ID|FILE --key-file KEY [--pair NAME[=MIN..MAX]] [--margin PERCENT] [--for DURATION]
@@ -126,6 +127,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --name NAME           select the deployment of this name instead of the workflow’s
   --value NAME=VALUE    a value for a field of the workflow’s Form trigger; give one for each field
   --round CHOICE        start: the name must be new, and every row is paid. continue: it must be an earlier round’s, whose unpaid rows are paid
+  --accept-warning      with --round, sign although the rows repeat an earlier round’s, or cannot be shown
   --catch-up            run the chain events that the pause has missed, within the trigger’s backfill window; otherwise they become an open item
   --pair NAME           release only this pair, or with NAME=MIN..MAX, that range of it; repeatable (default: all held pairs)
   --margin PERCENT      how much further than the held value a price may move (default: 50)
@@ -159,6 +161,7 @@ The installation may have withheld an approved version from the nodes. If that v
       throw new UsageError('--month, --to and --state apply only to payments.')
     if (values.value && verb !== 'run') throw new UsageError('--value applies only to run.')
     if (values.round !== undefined && verb !== 'run') throw new UsageError('--round applies only to run.')
+    if (values['accept-warning'] && values.round === undefined) throw new UsageError('--accept-warning applies only with --round.')
     const roundChoice = readRoundChoice(values.round)
     if (verb !== 'release' && (values.pair ?? values.margin ?? values.for) !== undefined)
       throw new UsageError('--pair, --margin and --for apply only to release.')
@@ -213,7 +216,11 @@ The installation may have withheld an approved version from the nodes. If that v
         warnIfUnencrypted(remote.url, 'owner’s sign-in')
         return connect(values, { address: signer.address, sign: signer.signBytes }, 'runs').client
       }
-      const manual: Selected = { ...selected, values: values.value, reviewRound: (typed) => reviewRound(signIn, id, typed, roundChoice) }
+      const manual: Selected = {
+        ...selected,
+        values: values.value,
+        reviewRound: (typed) => reviewRound(signIn, id, typed, roundChoice, values['accept-warning'] ?? false),
+      }
       // The action `run` reads a source again too. Its signed text says so, and nodes of every release accept it.
       const started = await startRun(remote.client, signer, manual, item?.readsAgain ? undefined : call)
       if ('proposal' in started) return printProposed(started.proposal, values.json, { id })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { JobRounds } from '../../protocol/payments/round-review'
 import { UsageError } from '../command'
-import { checkRoundChoice, describeJobRounds, readRoundChoice } from './review-round'
+import { checkRoundChoice, checkRoundWarnings, describeJobRounds, readRoundChoice } from './review-round'
 
 const sum = { count: 2, total: '5500 TEST' }
 const unread: JobRounds = {
@@ -11,14 +11,14 @@ const unread: JobRounds = {
   unnamedCount: 0,
   failure: 'The source is down.',
 }
-const withReading = (isStarted: boolean): JobRounds => ({
+const withReading = (isStarted: boolean, equals = [{ name: 'may', atMs: 0 }]): JobRounds => ({
   ...unread,
   reading: {
     round: 'june',
     isStarted,
     rows: [{ position: 1, recipient: '0xa1', amount: '3000 TEST', state: 'unpaid' }],
     unpaid: sum,
-    equals: [{ name: 'may', atMs: 0 }],
+    equals,
   },
 })
 const named = (value: string) => [{ name: 'round', type: 'text', value }]
@@ -40,4 +40,14 @@ it.each([
 
 it('refuses a name as the choice', () => {
   expect(() => readRoundChoice('January')).toThrow(UsageError)
+})
+
+it.each([
+  ['repeat an earlier round’s', withReading(false)],
+  ['cannot be shown', unread],
+])('signs rows that %s only if the warning is accepted', (_, job) => {
+  const fresh = withReading(false, [])
+  expect(() => checkRoundWarnings([fresh], false)).not.toThrow()
+  expect(() => checkRoundWarnings([fresh, job], false)).toThrow(expect.objectContaining({ code: 'round_invalid' }))
+  expect(() => checkRoundWarnings([fresh, job], true)).not.toThrow()
 })

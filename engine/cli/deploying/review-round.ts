@@ -35,8 +35,8 @@ function describeReading({ round, isStarted, rows, unpaid, equals }: RoundReadin
     ),
     `To pay: ${describeSum(unpaid)}. The run reads the list again, and pays what it shows then.`,
     ...equals.slice(0, 1).map(({ name, atMs }) => {
-      const other = name === null ? `the payments of ${dateOf(atMs)}` : `those of the round “${name}”`
-      return `Warning: these rows equal ${other}. If the list has not been updated yet, the same amounts are paid again.`
+      const other = name === null ? `a payment made up to ${dateOf(atMs)}` : `one of the round “${name}”`
+      return `Warning: every row to pay repeats ${other}. If the list has not been updated yet, the same amounts are paid again.`
     }),
   ]
 }
@@ -80,12 +80,29 @@ export function checkRoundChoice(jobs: readonly JobRounds[], values: readonly Ty
   })
 }
 
+/**
+ * Refuses to sign rows that repeat an earlier round’s or cannot be shown, unless the owner has accepted that warning.
+ * @throws {Fault} `round_invalid`.
+ */
+export function checkRoundWarnings(jobs: readonly JobRounds[], isAccepted: boolean): void {
+  if (isAccepted) return
+  if (jobs.some(({ reading }) => !reading))
+    throw new Fault('round_invalid', 'Nothing was signed, because the rows cannot be shown.', {
+      remedy: 'Try again once the list can be read. To pay this round without seeing its rows, add --accept-warning.',
+    })
+  if (jobs.some(({ reading }) => reading?.equals.length))
+    throw new Fault('round_invalid', 'Nothing was signed, because the rows repeat earlier ones.', {
+      remedy: 'Update the list. If it is up to date and these amounts are owed again, add --accept-warning.',
+    })
+}
+
 /** Prints what a round would pay on standard error, and checks the owner’s choice. Without `values`, the run names no round. */
 export async function reviewRound(
   signIn: () => Client,
   id: string,
   values: TypedValue[] | undefined,
   choice: RoundChoice | undefined,
+  acceptsWarning: boolean,
 ): Promise<void> {
   if (!values) {
     if (choice) throw new UsageError('--round applies only to a pay list whose rounds a Form names.')
@@ -94,4 +111,5 @@ export async function reviewRound(
   const { jobs } = await signIn().reviewRounds({ params: { id }, body: { values } })
   for (const line of jobs.flatMap(describeJobRounds)) console.error(oneLine(line))
   checkRoundChoice(jobs, values, choice)
+  checkRoundWarnings(jobs, acceptsWarning)
 }

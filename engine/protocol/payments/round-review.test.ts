@@ -77,3 +77,24 @@ it.each([
   expect(read([ada, bob], payments).equals.map(({ name }) => name)).toEqual(names)
   expect(read([ada, row(BOB, 2501n)], payments).equals).toEqual([])
 })
+
+const [CYD, may] = [pad('0xc3', { size: 20 }), { round: 'may' }]
+
+it.each([
+  ['an address was corrected after its payment', [recorded(ada, may), recorded(row(CYD, 2500n), may), recorded(bob, may)], ['may']],
+  [
+    'an amount was changed after its payment',
+    [recorded(ada, may), recorded(row(BOB, 1n), may), recorded(bob, { ...may, state: 'held', variant: 'changed' })],
+    ['may'],
+  ],
+  ['two runs paid a round whose name is lost', [recorded(ada, {}), recorded(bob, { paidBy: pad('0x02', { size: 13 }) })], [null]],
+  ['no single round has all rows', [recorded(ada, may), recorded(bob, { round: 'april' })], []],
+])('finds the rounds that contain the rows if %s', (_, payments, names) => {
+  expect(read([ada, bob], payments).equals.map(({ name }) => name)).toEqual(names)
+})
+
+it('compares only the rows that would be paid', () => {
+  const held = row(CYD, 1n, { refusal: { code: 'item_id_repeated', message: '', remedy: '' } })
+  expect(read([ada, held], [recorded(ada, may)]).equals).toMatchObject([{ name: 'may' }])
+  expect(read([held], [recorded(held, may)]).equals).toEqual([])
+})

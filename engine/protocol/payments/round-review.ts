@@ -3,7 +3,7 @@ import * as z from 'zod'
 import type { AccountList, AccountRow, SettleAccount } from '../../../bricks/kit/definition/account'
 import { hashCalls, isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
 import { isDone, type Payment, type Transfer } from './payment'
-import { findEqualRounds, groupByRound, type RecordedRound } from './rounds'
+import { findRepeatedRounds, groupByRound, type RecordedRound } from './rounds'
 import { transfersOf } from './transfers'
 
 const total = z.string().meta({ description: 'What they transfer, with units, such as “5500 USDC”. Empty if that is nothing.' })
@@ -24,9 +24,10 @@ const readingSchema = z.object({
   isStarted: z.boolean().meta({ description: 'Whether the installation or the chain knows this round.' }),
   rows: z.array(rowSchema),
   unpaid: sumSchema,
-  equals: z
-    .array(z.object({ name: z.string().nullable(), atMs: z.int() }))
-    .meta({ description: 'The other rounds with the same recipients and amounts. Payments whose round is not known have no name.' }),
+  equals: z.array(z.object({ name: z.string().nullable(), atMs: z.int() })).meta({
+    description:
+      'The other rounds that contain every unpaid row, with its recipient and amount. All payments whose round is not known count as one, without a name.',
+  }),
 })
 
 /** What an owner sees of one job before signing a round. */
@@ -69,9 +70,11 @@ const sumOf = (rows: readonly Pick<Payment, 'transfers'>[], job: RecordedJob) =>
 /** Sums up each of a job’s earlier rounds. */
 export function describeRounds(job: RecordedJob): Pick<JobRounds, 'rounds' | 'unnamedCount'> {
   const recorded = groupByRound(job.payments)
+  const doneKeys = new Set(job.payments.filter(isDone).map(({ key }) => key))
+  const isChangeOfPaidRow = ({ id, key }: Payment) => id !== null && doneKeys.has(key)
   const describe = (name: string, { atMs, payments }: RecordedRound) => {
     const paid = payments.filter(({ state }) => state === 'paid')
-    const unpaid = payments.filter((payment) => !isDone(payment))
+    const unpaid = payments.filter((payment) => !isDone(payment) && !isChangeOfPaidRow(payment))
     return { name, atMs, paid: sumOf(paid, job), unpaid: sumOf(unpaid, job) }
   }
   return {
@@ -112,6 +115,6 @@ export function describeReading(
       ...(row.refusal && { reason: `${row.refusal.message} ${row.refusal.remedy}` }),
     })),
     unpaid: sumOf(unpaid, job),
-    equals: unpaid.length === 0 ? [] : findEqualRounds(round, listed, recorded).map(({ name, atMs }) => ({ name, atMs })),
+    equals: findRepeatedRounds(round, unpaid, recorded).map(({ name, atMs }) => ({ name, atMs })),
   }
 }

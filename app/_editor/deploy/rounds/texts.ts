@@ -42,7 +42,7 @@ export const roundTexts = {
   changed: 'This round has already paid this recipient, but not this amount. Pay any difference in another round.',
   showAll: (count: number) => `Show all ${rowsOf(count)}`,
   equals: ({ name, atMs }: RoundReading['equals'][number]) =>
-    `These rows equal ${name === null ? `the payments of ${formatUtc(atMs)}` : `those of the round “${name}”`}. If the list has not been updated yet, the same amounts are paid again.`,
+    `Every row to pay repeats ${name === null ? `a payment made up to ${formatUtc(atMs)}` : `one of the round “${name}”`}. If the list has not been updated yet, the same amounts are paid again.`,
   confirmEqual: 'The list is up to date, and these amounts are owed again',
   confirmUnseen: 'Pay this round without seeing its rows',
   needsConfirmation: 'Confirm the warning first.',
