@@ -57,13 +57,20 @@ export function selectsItemsByName({ segments }: JSONPathQuery): boolean {
   return tests.every((test) => !readsRoot(test) && queriesIn(test).every((query) => typeof keysOf(query)[0] === 'string'))
 }
 
-/** Writes a query in one notation, with a wildcard in place of each filter. */
+/**
+ * Writes a query in one notation, with a wildcard in place of the filter that selects its matches. A filter before another list stays,
+ * because it chooses that list, as in `$.sheets[?@.name == "jan"].rows[*]`.
+ */
 export function unfilteredPathOf({ segments }: JSONPathQuery): string {
-  const texts = segments.map((segment) => {
+  const isDescendant = (segment: JSONPathQuery['segments'][number]) => segment.toString().startsWith('..')
+  const rowsAt = segments.findLastIndex(
+    (segment) => isDescendant(segment) || !segment.selectors.every((each) => each instanceof NameSelector),
+  )
+  const texts = segments.map((segment, at) => {
     const text = segment.toString({ form: 'canonical' })
     const takesAnyItem = segment.selectors.every((each) => each instanceof FilterSelector || each instanceof WildcardSelector)
-    if (!takesAnyItem) return text
-    return text.startsWith('..') ? '..[*]' : '[*]'
+    if (at !== rowsAt || !takesAnyItem) return text
+    return isDescendant(segment) ? '..[*]' : '[*]'
   })
   return `$${texts.join('')}`
 }

@@ -28,8 +28,10 @@ export interface CompiledPath {
   selectsItemsByName(): boolean
   /** Returns the fields whose absence lets an item pass one of those filters. */
   absentFields(): AbsentField[]
-  /** Returns a text that is equal for queries which differ only in their filters or their notation. */
+  /** Returns a text that is equal for queries which differ only in their notation, or in the filter that selects their matches. */
   unfilteredPath(): string
+  /** Whether the query has only names and indices, and so has at most one match. */
+  isSingular(): boolean
 }
 
 const MAX_PATH_LENGTH = 2000
@@ -82,6 +84,7 @@ function bind(path: string): CompiledPath {
     filteredFields: () => filteredFieldsOf(query),
     selectsItemsByName: () => selectsItemsByName(query),
     unfilteredPath: () => unfilteredPathOf(query),
+    isSingular: () => query.singularQuery(),
     absentFields: () => absentFieldsOf(query, path, (item, evaluate) => run(item, Object.keys, evaluate)),
   }
 }

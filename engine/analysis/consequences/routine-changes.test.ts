@@ -38,6 +38,8 @@ test('a reworded message is no other encoding', () => {
 })
 
 const LIST_SCRIPT = SCRIPT.with(1, { ...SCRIPT[1], inputs: { rows: 'list<json>' } })
+const [JAN, FEB] = ['$.sheets[?@.name == "jan"]', '$.sheets[?@.name == "feb"]']
+const FIRST = ['list@3', { operation: 'first', items: 'any' }, 'value']
 const all = (path: string, settings = {}) => selectRows(path, { take: 'all', ...settings })
 
 test.each([
@@ -49,6 +51,12 @@ test.each([
   ['another “Rows where”', [csvRows()], [csvRows({ where: { status: 'due' } })], false],
   ['a filter after a Script', [SCRIPT, ROWS], [SCRIPT, FILTERED], false],
   ['a filter before a Script', [all('$.rows[*]'), LIST_SCRIPT], [FILTERED, LIST_SCRIPT], true],
+  ['another filter before a field of each row', [all('$.rows[*].payment')], [all('$.rows[?@.ok].payment')], false],
+  ['a new filter within one table', [all(`${JAN}.rows[*]`)], [all(`${JAN}.rows[?@.ok]`)], false],
+  ['a filter of another table', [all(`${JAN}.rows[*]`)], [all(`${FEB}.rows[*]`)], true],
+  ['another table as the one match', [selectRows(`${JAN}.rows`)], [selectRows(`${FEB}.rows`)], true],
+  ['another table in a brick of its own', [all(JAN), FIRST, ROWS], [all(FEB), FIRST, ROWS], true],
+  ['the last table', [selectRows('$.sheets[*].rows', { take: 'first' })], [selectRows('$.sheets[*].rows', { take: 'last' })], true],
   ['another list', [ROWS], [all('$.other[?@.ok]')], true],
   ['another part of each row', [all('$.rows[*].payment')], [all('$.rows[?@.ok].refund')], true],
   ['another column of ids', [csvRows({ column: 'a', as: 'text', take: 'all' })], [csvRows({ column: 'b', as: 'text', take: 'all' })], true],
