@@ -120,7 +120,7 @@ export const chainCostSchema = z.object({
   weiPerDayAtMost: weiText.nullable(),
   /** The cost of 30 days in which only the schedule and the heartbeat cause writes, which a group sends together; null if neither guarantees a write. */
   weiPerMonthAtLeast: weiText.nullable(),
-  /** The cost of 30 days in which every run writes to every target. */
+  /** The cost of 30 days in which every run writes to every target. A list’s further transactions count at most once a day. */
   weiPerMonthAtMost: weiText.nullable(),
   /**
    * Second generation only: the cost of one write to a feed that stores the last 16 rounds, from its 17th round on, and to one that stores

@@ -185,7 +185,7 @@ export const deployTexts = {
     unknown: (items: number) =>
       `The list’s length is unknown, so this and the proposed gas budget assume one transaction per run, which pays up to ${items === 1 ? '1 item' : `${items} items`}. Confirm the list in the newest version of Safe calls to count them all.`,
     confirmed: (payments: number, writes: number, items: number) =>
-      `This assumes that every run pays a list like the confirmed one: ${payments === 1 ? '1 payment' : `${payments.toLocaleString('en-US')} payments`}, priced as ${writes === 1 ? '1 full transaction' : `${writes} full transactions`} of ${items}. Rows that are already paid cost nothing.`,
+      `This assumes one transaction for each run, and on a schedule at most one list a day like the confirmed one: ${payments === 1 ? '1 payment' : `${payments.toLocaleString('en-US')} payments`}, priced as ${writes === 1 ? '1 full transaction' : `${writes} full transactions`} of ${items}. Rows that are already paid cost nothing.`,
     first: (writes: number) => `First run, ${writes} transactions`,
     next: 'Each later transaction',
   },

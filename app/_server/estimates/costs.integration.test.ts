@@ -92,14 +92,14 @@ test('a list that can take several transactions states the items of one', () => 
 })
 
 test('a confirmed list counts all of its transactions in the first run, the day and the month', () => {
-  const costOf = (payments?: number) => {
+  const costOf = (payments?: number, runsPerDay = 1) => {
     const reads = { chain: 'eip155:31337', id: 'id', fields: ['to'], amounts: [{ field: 'amount', token: TOKEN, decimals: 6 }] }
     const confirmedList = payments && { ...reads, currency: [], idCase: 'mixed', payments }
     const { content } = bundleOf(
       payListGraph('https://api.example.com', { ...payListSettings(), ...(confirmedList && { confirmedList }) }, 3),
     )
     const targets = [{ node: 'pay', chain: 'eip155:1', feed: null }]
-    return costsOf({ ...writing, content, targets, runsPerDay: 1, hasOperators: true }, [chain('eip155:1', '1')])[0]
+    return costsOf({ ...writing, content, targets, runsPerDay, hasOperators: true }, [chain('eip155:1', '1')])[0]
   }
   const [unknown, long] = [costOf(), costOf(100)]
   expect(unknown).toMatchObject({ writesPerRun: 1, lists: [{ payments: null, writes: 1 }] })
@@ -112,6 +112,10 @@ test('a confirmed list counts all of its transactions in the first run, the day 
     weiPerMonthAtMost: String(7n * BigInt(unknown.weiPerMonthAtMost)),
   })
   expect([16, 17, 5000].map((payments) => costOf(payments)?.writesPerRun)).toEqual([1, 2, 256])
+  // A list of 20 transactions is polled every 5 minutes, or read once a month.
+  const monthlyWrites = (runsPerDay: number) => Number(costOf(320, runsPerDay).weiPerMonthAtMost) / Number(unknown.weiPerWrite)
+  expect(monthlyWrites(288)).toBe(30 * (288 + 19))
+  expect(monthlyWrites(1 / 30)).toBeCloseTo(20)
 })
 
 test('without a schedule there is no month, and without a price of gas no amount', () => {

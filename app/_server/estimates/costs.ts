@@ -136,8 +136,12 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const [repeated, repeatedInGroup] = [countRepeated(separate), countRepeated(grouped)]
   const paidOnce = [repeatWork(countWrites(separate) - repeated, value), groupWorks(grouped.length - repeatedInGroup).values]
   const atMost = (work: Work) => weiOf(repeated + repeatedInGroup === 0 ? first : sumWork([work, ...paidOnce]))
+  // Paid rows cost nothing, so a schedule is assumed to find a whole new list at most once a day. Each message can bring one.
+  const furtherListWrites = repeated - separate.filter(({ node }) => !once.includes(node)).length
+  const runsWithoutNewList = (runs: number) => (runsPerDay === null ? 0 : Math.max(runs - 1, 0))
+  const writesPerDay = (runs: number) => runs * repeated - runsWithoutNewList(runs) * furtherListWrites
   const fullRuns = (runs: number, round = (count: number) => count) =>
-    sumWork([repeatWork(round(runs * repeated), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
+    sumWork([repeatWork(round(writesPerDay(runs)), value), repeatWork(round(runs), groupWorks(repeatedInGroup).values)])
   const month = (day: Work) =>
     repeatWork(MONTH_DAYS, sumWork([day, repeatWork(inputs.hasOperators ? 0 : Math.min(day.transactions, 1), signerSet)]))
   const openGapOf = quietIntervalsOf(inputs.content, catalogue, Date.now())
