@@ -1,7 +1,7 @@
 import { zeroAddress } from 'viem'
 import type { Json } from '../json/json'
 import { lowerCase } from '../standards/unicode/mappings'
-import { fieldsIn, writtenCell } from './cells'
+import { fieldsIn, isBlankCell, writtenCell } from './cells'
 import { isCurrencyName } from './currency'
 import { fieldsRead } from './reads'
 import type { CurrencyFields, PayList } from './schema'
@@ -14,12 +14,15 @@ export interface AssetColumns {
   kinds: string[]
   /** Any other text in these is the name of a currency. */
   names: string[]
+  /** Each is named like a column of assets, and some row leaves it empty. Such a row may be for the chain’s coin. */
+  incomplete: string[]
 }
 
 const ADDRESS_COLUMN = /(?:token|asset|coin|currency|erc20)(?:contract)?(?:address|addr|contract)$/
 /** These columns name an asset only if they hold an address. */
 const POSSIBLE_ADDRESS_COLUMN = /(?:token|asset|coin|currency|erc20|contract)(?:id|address)?$/
 const NAME_COLUMN = /^(?:pay|payment|payout|reward)?(?:token|asset|coin|crypto|symbol|ticker)(?:symbol|ticker|name|code|type)?$/
+const CURRENCY_COLUMN = /^currency$/
 const KIND_COLUMN = /^(?:token|asset|coin|transfer|payment)?(?:type|kind|standard)$/
 
 const COIN_ADDRESSES = [zeroAddress, `0x${'e'.repeat(40)}`]
@@ -50,7 +53,7 @@ const isName = (text: string): boolean => /[^\d\s.,-]/.test(text) && !/\d{5}|\S{
  * and a confirmation cannot ignore it.
  */
 export function findAssetColumns(rows: readonly Json[], reads: PayList['reads'], confirmed: CurrencyFields): AssetColumns {
-  const columns: AssetColumns = { addresses: [], kinds: [], names: [] }
+  const columns: AssetColumns = { addresses: [], kinds: [], names: [], incomplete: [] }
   const asset = reads.amounts[0]?.token
   const read = fieldsRead(reads)
   const ignored = (confirmed.ignoredFields ?? []).map(lowerCase)
@@ -68,6 +71,8 @@ export function findAssetColumns(rows: readonly Json[], reads: PayList['reads'],
     if (countsAddresses) columns.addresses.push(field)
     if (isNamed(field, KIND_COLUMN)) columns.kinds.push(field)
     if (countsAddresses || (!isIgnored && isNamed(field, NAME_COLUMN) && cells.some(isName))) columns.names.push(field)
+    const namesAsset = [NAME_COLUMN, CURRENCY_COLUMN].some((name) => isNamed(field, name))
+    if (namesAsset && !isIgnored && rows.some((row) => isBlankCell(row, field))) columns.incomplete.push(field)
   }
   return columns
 }

@@ -35,6 +35,9 @@ export const originalOf = (row: Json, field: string): string | undefined => deci
 export const writtenCell = (row: Json, field: string): string | undefined =>
   (originalOf(row, field) ?? decimalLiteral(cellOf(row, field) ?? null))?.trim()
 
+/** Whether a row lacks a field, or has null or only spaces in it. */
+export const isBlankCell = (row: Json, field: string): boolean => (cellOf(row, field) ?? null) === null || writtenCell(row, field) === ''
+
 /** Returns a copy of a row with another value in one field. */
 export function withCell(row: Json, field: string, value: Json): Json {
   const put = (at: Json, [key, ...rest]: string[]): Json =>

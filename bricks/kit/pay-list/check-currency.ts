@@ -4,7 +4,7 @@ import type { Json } from '../json/json'
 import { lowerCase } from '../standards/unicode/mappings'
 import { truncate } from '../truncate'
 import { type AssetColumns, assetAt, findAssetColumns, hasAddress } from './asset-columns'
-import { cellOf, fieldsIn, writtenCell } from './cells'
+import { cellOf, fieldsIn, isBlankCell, writtenCell } from './cells'
 import { assumedCurrency, codeOf, currencyFieldsIn, isAccepted, signOf } from './currency'
 import { describeOtherAsset, identifiesAsset } from './other-assets'
 import { fieldsRead, findOutdated } from './reads'
@@ -41,6 +41,18 @@ export function currencyNamesOf(row: Json, reads: PayList['reads'], fields: Curr
   return texts.filter((text) => !isChecked(text))
 }
 
+const hasTokenAddress = (row: Json, columns: AssetColumns, token: string): boolean =>
+  columns.addresses.some((field) => assetAt(writtenCell(row, field) ?? '') === token)
+
+/** Throws for a row that leaves its asset empty, whatever the other rows have. Only a confirmation can say that it is for the token. */
+function checkAssetIsStated(row: Json, columns: AssetColumns, token: string): void {
+  const field = columns.incomplete.find((one) => isBlankCell(row, one))
+  if (field === undefined || token === zeroAddress || hasTokenAddress(row, columns, token)) return
+  throw new Fault('currency_differs', `Its “${truncate(field, 60)}” is empty, which may stand for the chain’s coin.`, {
+    remedy: 'If the row is for this job’s token, confirm the list in Safe calls. Otherwise, leave it out of this job with a filter.',
+  })
+}
+
 /**
  * Returns the currencies that an unconfirmed list may name. USDC and USDT are different assets, so if the asset columns are checked, such
  * a code needs a row that shows it beside the paid token’s address.
@@ -49,7 +61,7 @@ function assumedFor(rows: readonly Json[], token: string, named: (row: Json) => 
   if (token === zeroAddress) return []
   const dollars = assumedCurrency(rows.map(named))
   if (!columns) return dollars
-  const ownRows = rows.filter((row) => columns.addresses.some((field) => assetAt(writtenCell(row, field) ?? '') === token))
+  const ownRows = rows.filter((row) => hasTokenAddress(row, columns, token))
   const ownCodes = ownRows.flatMap(named).map(codeOf)
   return dollars.filter((code) => code === 'USD' || ownCodes.includes(code))
 }
@@ -83,6 +95,7 @@ export function currencyChecker(rows: readonly Json[], list: PayList): (row: Jso
   return (row) => {
     const otherAsset = columns && describeOtherAsset(row, columns, first.token, aliases)
     if (otherAsset) throw refuseAsset(otherAsset)
+    if (columns && (!confirmed || outdated)) checkAssetIsStated(row, columns, first.token)
     const field = confirmed?.currencyField
     if (field !== undefined && !writtenCell(row, nameIn(row, field))) throw refuse(`It has no currency in the confirmed field “${field}”.`)
     const other = named(row).find((text) => !isAccepted(text, accepted))

@@ -83,6 +83,37 @@ describe.each([false, true])('a list (confirmed: %s)', (isConfirmed) => {
   })
 })
 
+describe('a blank cell in a column that names the asset', () => {
+  const listOf = (column: string, cells: string[]) =>
+    csvOf(
+      cells.map((cell) => `1,${cell}`),
+      `id,to,amount,${column}`,
+    )
+
+  it.each([1, 2, 5])('is refused in a confirmed list with %i of them', (count) => {
+    const text = listOf('token', ['USDC', ...Array(count).fill('')])
+    expect(pays(text, confirm(text, graphFor(text)))).toEqual(['paid', ...Array(count).fill(NO)])
+  })
+
+  it.each(['token', 'asset', 'currency'])('is refused in “%s” without a confirmation, whichever rows are left', (column) => {
+    const [mixed, rest] = [listOf(column, [TOKEN, '']), listOf(column, [''])]
+    expect([...pays(mixed, graphFor(mixed)), ...pays(rest, graphFor(rest))]).toEqual(['paid', NO, NO])
+    expect(pays(rest, graphFor(rest, {}, 2))).toEqual(['paid'])
+  })
+
+  it('is paid beside the token’s address, or once a list that never fills the column is confirmed', () => {
+    const [addressed, unused] = [airdrop(`1,,${TOKEN}`), listOf('token', [''])]
+    expect(pays(addressed, graphFor(addressed))).toEqual(['paid'])
+    expect(pays(unused, confirm(unused, graphFor(unused)))).toEqual(['paid'])
+  })
+
+  it('is paid by a job that sends coins', () => {
+    const text = listOf('token', ['USDC', '', ''])
+    const graph = graphFor(text, COINS)
+    for (const job of [graph, confirm(text, graph, { currency: [] })]) expect(pays(text, job)).toEqual([NO, 'paid', 'paid'])
+  })
+})
+
 it('pays a recipient who is the id, and is also listed for another asset', () => {
   const text = airdrop('5,native,', `1,erc20,${TOKEN}`)
   expect(pays(text, graphFor(text, { idField: 'to' }))).toEqual([NO, 'paid'])

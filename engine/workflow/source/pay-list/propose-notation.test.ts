@@ -21,7 +21,8 @@ it.each([
   ['is asked again for another token', [{ amount: '€1' }], { ...EUROS, ...OTHER_TOKEN }, {}, 'ask currency'],
   ['is asked again on another chain', [{ amount: '€1' }], { ...EUROS, chain: 'eip155:10' }, {}, 'ask currency'],
   ['is required in a column that most rows fill', [{ ccy: 'EUR' }, { ccy: 'EUR' }, {}], EUROS, {}, { ...EUROS, currencyField: 'ccy' }],
-  ['is not required in one that half of them fill', [{ ccy: 'EUR' }, {}], EUROS, {}, EUROS],
+  ['is required in one that few rows fill', [{ ccy: 'EUR' }, {}, {}], EUROS, {}, { ...EUROS, currencyField: 'ccy' }],
+  ['is not required in one that no row fills', [{ ccy: '' }], EUROS, {}, EUROS],
   ['has its column asked for if there are two', [{ ccy: 'EUR', currency: 'JPY' }], EUROS, {}, 'ask currencyField'],
   [
     'ignores the column that was not chosen',
