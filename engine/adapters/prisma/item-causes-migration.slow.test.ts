@@ -37,6 +37,31 @@ const addAlert = (deployment, subject, state) =>
     ...[deployment, subject, state],
   )
 
+/** Each row is a list’s item, with a run of its own: its job, its cause and its run’s kind. The newest version has only the job 0xa1. */
+const ROWS = [
+  ['0xa1', 'recipient_invalid', 'schedule'],
+  ['0xa1', 'safe_short_of_funds', 'schedule'],
+  ['0xa1', 'recipient_invalid', 'message'],
+  ['0xb2', 'safe_short_of_funds', 'message'],
+]
+
+async function addRows() {
+  await rowsOf(`insert into bundle (cid, text, created_ms) values ('cid', '{"chain":"eip155:1","job":"0xa1","safe":"0x5a"}', 0)`)
+  await rowsOf(`insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ('rows', 2, 'cid', '{}', 0)`)
+  await rowsOf(`insert into deployment (id, owner_key, nonce, name, status, stake_pha, version, created_ms, updated_ms)
+    values ('rows', '', 0, '', 'running', 0, 2, 0, 0)`)
+  for (const [at, [job, cause, kind]] of ROWS.entries()) {
+    await rowsOf(
+      `insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, created_ms, ended_ms, kind)
+        values ($1, $2, 'rows', 1, $1, '{}', 5, 0, 'skipped', 5, 6, $3)`,
+      ...[`row${at}`, at + 1, kind],
+    )
+    await openItem('rows', `row${at}`, { slot: 600_000, key: `safe/eip155:1/0x5a/${job}/row/0x${at}` })
+    await rowsOf('update open_item set row_cause = $2 where run_id = $1', `row${at}`, cause)
+  }
+  await addAlert('rows', '(open items)', 'told')
+}
+
 beforeAll(async () => {
   database = await openDatabaseBefore('20270105050000')
   await database.fill(async () => {
@@ -63,6 +88,7 @@ beforeAll(async () => {
       await addEvent(`${state}3`, 0, ['run.ended', { code: 'settings_lost' }])
       await addAlert(state, '(open items)', state)
     }
+    await addRows()
     await addAlert('told', '', 'new')
     await addAlert('dismissed', '(open items)', 'told')
     await rowsOf(
@@ -85,6 +111,16 @@ test('released items get their causes', async () => {
 test.each(['told', 'new', 'rest'])('each cause inherits the alert state %s', async (state) => {
   const alerts = (await alertsOf(state)).filter(({ subject }) => subject !== '')
   expect(alerts).toEqual([payday, unknown].map((subject) => ({ subject, state, outage: cardOf(subject), told_ms: 11 })))
+})
+
+test('the rows of a removed job inherit the alert, and a row that may have left its list counts as reported', async () => {
+  expect(await rowsOf('select cause, reported_by from payment order by key')).toEqual([
+    { cause: 'recipient_invalid', reported_by: { row_dropped: 'row0' } },
+    { cause: 'safe_short_of_funds', reported_by: {} },
+    { cause: 'recipient_invalid', reported_by: {} },
+    { cause: 'job_removed', reported_by: {} },
+  ])
+  expect(await alertsOf('rows')).toContainEqual(expect.objectContaining({ subject: openItemsSubjectOf('job_removed'), state: 'told' }))
 })
 
 test('a symptom moves to the oldest cause', async () => {

@@ -3,7 +3,7 @@ import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
 import { UNREAD } from './claim-reports'
 import { type Hold, hasId, isDone, isInFlight, isOwnItem, newPayment, type Payment, type PaymentRequest, withOwnItem } from './payment'
 import { PaymentRows } from './payment-rows'
-import { beingPaid, rowDropped } from './texts'
+import { beingPaid, ROW_DROPPED, rowDropped } from './texts'
 import { CHANGED, contentOf, variantOf } from './variants'
 
 /** What one run has read from a source or a message for one job, before anybody signs. */
@@ -98,6 +98,9 @@ function updateUnlisted(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, row: Pa
   }
   const hasLeft = !whole.keys.has(row.key) && row.state !== 'dropped' && !rows.done(row.key) && !isInFlight(row, activeRuns)
   if (!hasLeft) return
-  const dropped: Payment = { ...row, ...rowDropped(row), state: 'dropped', runId: run.id, runNumber: run.number }
+  // A row of an earlier release may have left long ago, unless a run has listed it since. It keeps its cause, so that it sends no new alert.
+  const mayHaveLeftBefore = row.reportedBy[ROW_DROPPED] === row.runId
+  const hold = { ...rowDropped(row), ...(mayHaveLeftBefore && { cause: row.cause }) }
+  const dropped: Payment = { ...row, ...hold, state: 'dropped', runId: run.id, runNumber: run.number }
   rows.set(row.dismissedMs === null ? withOwnItem(dropped, atMs) : dropped)
 }

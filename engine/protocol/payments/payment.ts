@@ -58,7 +58,7 @@ export const paymentSchema = z.object({
   itemSlot: z.int().nullable(),
   openedMs: z.int().nullable(),
   dismissedMs: z.int().nullable(),
-  /** For each cause that a summary has reported, the run of that summary. */
+  /** For each cause that a summary has reported, the run of that summary. A row of an earlier release may have `ROW_DROPPED` too. */
   reportedBy: z.record(z.string(), hex),
   createdMs: z.int(),
   /** The time of the block in which it was paid or marked as done. */

@@ -28,9 +28,10 @@ export const runEnded = (row: Payment, run: { number: number; reason: string }):
   reason: reasonOf(row, `Run ${run.number} ended without paying it. ${run.reason}`.trim()),
   remedy: 'A later run pays it if it has the same id. Otherwise, have it paid another way, and dismiss this item.',
 })
+export const ROW_DROPPED = 'row_dropped'
 
 export const rowDropped = (row: Payment): Hold => ({
-  cause: 'row_dropped',
+  cause: ROW_DROPPED,
   reason: reasonOf(row, 'The row has left the list unpaid.'),
   remedy: 'Only a run that finds the row in the list pays it. List it again if it is still owed, or else dismiss this item.',
 })

@@ -32,6 +32,18 @@ WHERE o."closed_ms" IS NULL AND o."cause" IS NULL;
 -- 0.5.0 stored no cause for the rows of a list whose chain could not be read.
 UPDATE "payment" SET "cause" = 'unread' WHERE "cause" = 'unknown' AND strpos("reason", 'The chain did not show whether it is paid.') > 0;
 
+-- 0.5.0 did not notice a removed job. Its rows get their cause now, so that it inherits the alert below. The engine then drops them.
+UPDATE "payment" p SET "cause" = 'job_removed'
+  FROM "deployment" d JOIN "deployment_version" v ON v."deployment_id" = d."id" AND v."n" = d."version" JOIN "bundle" b ON b."cid" = v."bundle_cid"
+  WHERE d."id" = p."deployment_id" AND d."status" <> 'closed' AND d."version" > 1 AND p."state" <> 'dropped'
+    AND 0 IN (strpos(b."text", p."job"), strpos(b."text", p."safe"), strpos(b."text", '"' || p."chain" || '"'));
+
+-- 0.5.0 noticed that a row had left its list only if the row waited for funds. Any other row may have left in a later run, so its drop
+-- counts as reported until a run lists it again.
+UPDATE "payment" p SET "reported_by" = "reported_by" || jsonb_build_object('row_dropped', "run_id")
+  WHERE "is_polled" AND "state" <> 'dropped' AND "cause" <> 'safe_short_of_funds'
+    AND EXISTS (SELECT FROM "run" r WHERE r."deployment_id" = p."deployment_id" AND r."number" > p."run_number");
+
 CREATE INDEX "open_item_cause_idx" ON "open_item"("deployment_id", COALESCE("cause", 'unknown'), "run_number", "slot") WHERE "closed_ms" IS NULL;
 CREATE INDEX "payment_item_cause_idx" ON "payment"("deployment_id", COALESCE("cause", 'unknown'), "item_run_number", "item_slot")
   WHERE "item_slot" >= 600000;
