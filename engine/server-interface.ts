@@ -28,7 +28,7 @@ import type { SafeguardCases } from './runtime/health/safeguard-cases'
 import type { GroupGas, planGroupGas } from './runtime/relayer/group-gas'
 import type { RunningEngine } from './runtime/run-engine'
 import type { JobDeployment } from './runtime/runs/safe/read-safe'
-import type { SafeShortfall } from './runtime/runs/safe/read-shortfall'
+import type { SafeShortfall, ShortfallOptions } from './runtime/runs/safe/read-shortfall'
 import type { SignedCalls } from './runtime/runs/safe/signed-calls'
 import type { Push } from './runtime/tx-monitor/push-transaction'
 import type { ActResult } from './runtime/use-cases/act'
@@ -131,7 +131,7 @@ export interface Engine
   /** Describes what a deployment would call next, by a dry run from its stored state. */
   previewNextCalls(request: PreviewRequest): Promise<string[]>
   /** Returns what each Safe lacks in which a deployment’s open items wait for funds. */
-  shortfalls(id: Hex): Promise<SafeShortfall[]>
+  shortfalls(id: Hex, options?: ShortfallOptions): Promise<SafeShortfall[]>
   /** Lists the earlier rounds of a deployment’s pay lists, and dry-runs the round that a Form’s values name. */
   reviewRounds(request: RoundsRequest): Promise<JobRounds[]>
   /** Closes open items of one of the owner’s deployments without carrying them out, and returns their number. */

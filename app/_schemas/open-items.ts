@@ -36,7 +36,7 @@ const openItemSchema = z.object({
     .object({
       amount: z.string().meta({
         description:
-          'What is missing, with its unit, such as “0.2 ETH”. Unless it is exact, it starts with “at least” or “up to”, or is “an unknown amount”.',
+          'What is missing, with its unit, such as “0.2 ETH”. Unless it is exact, it starts with “at least” or “up to”, or is “an unknown amount”. It includes the owner’s other deployments only for the owner and admins.',
       }),
       state: z.enum(['short', 'funded', 'paying']).optional().meta({
         description:

@@ -170,6 +170,11 @@ const withheldPayments = [
 test.each([
   ['listPayments', { payments }, { payments: withheldPayments, withheld: true }],
   ['listOpenItems', { total: 1, items: [FAILURE] }, { items: [WITHHELD_FAILURE] }],
+  [
+    'listOpenItems',
+    { items: [{ ...FAILURE, shortfall: { amount: '4 ETH', state: 'short' } }] },
+    { items: [{ ...WITHHELD_FAILURE, shortfall: { amount: 'an unknown amount', state: 'short' } }] },
+  ],
   ['getFeedValues', { values: ['1'], skipped: ['2'], sources: { values: ['3'] } }, { skipped: [], sources: undefined }],
   ['getDeploymentStatistics', statistics, { ...withoutCauses, sources: sourcesWith(null) }],
   ['listMessages', { missing: ['older'], messages: [FAILURE] }, { messages: [{ code: 'failed', reason: '', remedy: '' }] }],

@@ -10,6 +10,7 @@ import {
   WITHHELD,
   withholdDeployment,
   withholdFinding,
+  withholdOpenItem,
   withholdPayment,
   withholdRequest,
   withholdRun,
@@ -107,7 +108,7 @@ const redactors: { [Name in keyof typeof routes]?: Redactor<RouteReply<(typeof r
   },
   async listOpenItems(reply, request, subject) {
     if (!(await isWithheld(request, subject))) return reply
-    return { ...reply, items: reply.items.map((item) => ({ ...item, reason: WITHHELD, remedy: '' })) }
+    return { ...reply, items: reply.items.map(withholdOpenItem) }
   },
   listPayments: async (reply, request, subject) =>
     (await isWithheld(request, subject)) ? { ...reply, payments: reply.payments.map(withholdPayment), withheld: true } : reply,

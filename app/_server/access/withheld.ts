@@ -1,5 +1,6 @@
-import type { ConsumerRequest, DeploymentSummary, Finding, ListedPayment, Run, RunSummary } from '@/app/_schemas'
+import type { ConsumerRequest, DeploymentSummary, Finding, ListedPayment, OpenItem, Run, RunSummary } from '@/app/_schemas'
 import { CAUSES, type FailedDelivery, isCause, type RunEvent } from '@/engine/core'
+import { UNKNOWN_AMOUNT } from '@/engine/server'
 import { bundleFacts } from '../bundles/bundles'
 import { database } from '../database'
 import { Refusal } from '../http/problem'
@@ -75,6 +76,14 @@ export function withholdFinding({ detail: _, fix, ...finding }: Finding): Findin
 
 /** A request without the reason of its failure. Its state is public, since it follows from the chain and its runs’ statuses. */
 export const withholdRequest = (request: ConsumerRequest): ConsumerRequest => ({ ...request, message: request.message && WITHHELD })
+
+/** Leaves an open item its cause and its state. A Safe’s balance is on the chain, but what it lacks gives the unpaid total away. */
+export const withholdOpenItem = (item: OpenItem): OpenItem => ({
+  ...item,
+  reason: WITHHELD,
+  remedy: '',
+  shortfall: item.shortfall && { ...item.shortfall, amount: UNKNOWN_AMOUNT },
+})
 
 /** Leaves a payment its state, and what the chain shows of it. */
 export function withholdPayment(payment: ListedPayment): ListedPayment {

@@ -121,7 +121,7 @@ async function wouldRunRepeatWork(id: string): Promise<boolean> {
 }
 
 /** Lists a deployment’s open items, newest run first. @throws {Fault} `deployment_unknown`. */
-export async function listOpenItems({ params: { id }, query }: Call<'listOpenItems'>): Reply<'listOpenItems'> {
+export async function listOpenItems({ params: { id }, query }: Call<'listOpenItems'>, request: Request): Reply<'listOpenItems'> {
   const db = database()
   if ((await db.deployment.count({ where: { id } })) === 0) throw deploymentUnknown(id)
   const { rows, total, openedUntilMs } = await readOpenItems(id, query)
@@ -129,7 +129,7 @@ export async function listOpenItems({ params: { id }, query }: Call<'listOpenIte
   const { page, cursor } = pageOf(positioned, query.limit, ({ runNumber }) => runNumber)
   const runIds = page.map(({ runId }) => runId)
   const [calls, versions] = await Promise.all([describeCalls(runIds), findSteps(runIds)])
-  const shortfalls = await findShortfalls(id, page)
+  const shortfalls = await findShortfalls(id, page, request)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
   const retries = await Promise.all(page.map((item, at) => retryFieldsOf(id, { ...item, remedy: shortfalls[at]?.remedy ?? item.remedy })))

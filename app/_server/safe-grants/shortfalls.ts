@@ -1,6 +1,8 @@
 import type { OpenItem } from '@/app/_schemas'
 import { lowerHex } from '@/bricks/kit/safe/payload'
 import { BEING_PAID, describeShortfall, readReleasedShortfall, type SafeShortfall, SHORT_OF_FUNDS } from '@/engine/server'
+import { callerOf } from '../access/caller'
+import { deploymentOf, ownersOf, type RequestWithHeaders } from '../access/roles'
 import { installation } from '../installation'
 
 interface StoredItem {
@@ -18,9 +20,21 @@ interface ItemShortfall {
 }
 
 /** Returns the current shortfall and remedy of each of a deployment’s items, or undefined for one that does not wait for a Safe’s funds. */
-export async function findShortfalls(id: string, items: readonly StoredItem[]): Promise<(ItemShortfall | undefined)[]> {
-  const safes = items.some(({ cause }) => cause === SHORT_OF_FUNDS) ? await installation().shortfalls(lowerHex(id)) : []
+export async function findShortfalls(
+  id: string,
+  items: readonly StoredItem[],
+  request: RequestWithHeaders,
+): Promise<(ItemShortfall | undefined)[]> {
+  const waitsForFunds = items.some(({ cause }) => cause === SHORT_OF_FUNDS)
+  const safes = waitsForFunds ? await installation().shortfalls(lowerHex(id), { revealsOthers: await isOwnerOrAdmin(request, id) }) : []
   return items.map((item) => shortfallOfItem(item, safes))
+}
+
+/** Only they can see all of the owner’s deployments. */
+async function isOwnerOrAdmin(request: RequestWithHeaders, id: string): Promise<boolean> {
+  if ((await callerOf(request)).role === 'admin') return true
+  const [deployment, owners] = await Promise.all([deploymentOf(`deployment:${id}`), ownersOf(request)])
+  return deployment !== null && owners.includes(deployment.ownerKey)
 }
 
 /** Puts what an item’s Safe lacks now in front of the item’s stored advice. */
@@ -36,5 +50,7 @@ export function shortfallOfItem(item: StoredItem, safes: readonly SafeShortfall[
   }
   const released = readReleasedShortfall(item.remedy)
   if (!released || item.chain === null) return undefined
-  return { shortfall: { ...released, chain: item.chain, isPolled: false }, remedy: item.remedy }
+  const { amount, safe, advice } = released
+  const lastNeed = `The Safe needed ${amount} more at the last attempt. Send anything that is still missing to ${safe}.`
+  return { shortfall: { amount, safe, chain: item.chain, isPolled: false }, remedy: `${lastNeed} ${advice}`.trim() }
 }

@@ -38,6 +38,7 @@ import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRejectionStore, type RejectionStore } from './stores/rejection-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
+import { createReleasedItemStore, type ReleasedItemStore } from './stores/released-item-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
 import { createRunStore, type RunStore } from './stores/run-store'
 import { createScheduleStore, type ScheduleStore } from './stores/schedule-store'
@@ -79,6 +80,7 @@ export type * from './stores/proposal-store'
 export type * from './stores/publication-store'
 export type * from './stores/rejection-store'
 export type * from './stores/relay-store'
+export type { ReleasedReport } from './stores/released-item-store'
 export type * from './stores/retention-store'
 export type * from './stores/run-store'
 export type * from './stores/schedule-store'
@@ -114,6 +116,7 @@ export interface Store
     PublicationStore,
     MonitorStore,
     FundingStore,
+    ReleasedItemStore,
     HealthStore,
     HostLimitStore,
     UsageStore,
@@ -214,6 +217,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createUsageStore(db),
     ...createSafeguardStore(db),
     ...createFundingStore(db),
+    ...createReleasedItemStore(db),
     ...createHealthStore(db),
     ...createHostLimitStore(sql),
     ...createNetworkStore(db),

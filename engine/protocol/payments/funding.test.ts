@@ -1,6 +1,6 @@
 import { pad, zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
-import { type Debt, missingOf, needsFunds } from './funding'
+import { type Debt, missingOf, needsFunds, ownPartOf } from './funding'
 import { shortfallOf } from './shortfall'
 
 const token = pad('0x70', { size: 20 })
@@ -48,11 +48,27 @@ test('each asset must be covered, and an unknown amount concerns only the assets
 })
 
 test.each([
-  ['after the transfer changes nothing', [send, other], 4, 'short: 6 USDC'],
-  ['before the transfer may bring funds', [other, send], 4, 'holds 4 USDC: up to 6 USDC'],
+  ['after the transfer brings no funds for it', [send, other], 4, 'short: at least 6 USDC'],
+  ['may spend an approval from outside the job', [send, other], 10, 'holds 10 USDC: an unknown amount'],
+  ['before the transfer may bring funds', [other, send], 4, 'holds 4 USDC: an unknown amount'],
   ['with an approval may take more', [send, approve, other], 10, 'holds 10 USDC: an unknown amount'],
 ])('a function %s', (_, calls, balance, expected) => {
   expect(judge([debt('a', [transfer(10, token)], calls)], { [token]: balance })).toBe(expected)
+})
+
+test('a function cannot take coins that it is not sent', () => {
+  expect(judge([debt('a', [transfer(10)], [{ asset: zeroAddress }, other])], { [zeroAddress]: 10 })).toBe('funded: 0 ETH')
+})
+
+test.each([
+  [20, { least: 30n, most: undefined }],
+  [60, { least: 0n, most: undefined }],
+  [999, { least: 0n, most: 0n }],
+])('with a balance of %d, the own part of what is missing does not depend on the others’ amount', (held, expected) => {
+  const own = [coins('a', 50)]
+  const missing = (debts: Debt[]) => missingOf(debts, zeroAddress, BigInt(held))
+  for (const amount of [70, 800]) expect(ownPartOf(missing(own), missing([...own, coins('b', amount)]))).toEqual(expected)
+  expect(ownPartOf(missing(own), missing(own))).toEqual(missing(own))
 })
 
 test.each([

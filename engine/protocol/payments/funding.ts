@@ -1,6 +1,6 @@
 // Compares a Safe’s balance with its unpaid payments. A cost that is not known exactly has bounds, so that no result claims too much.
 
-import type { Hex } from 'viem'
+import { type Hex, zeroAddress } from 'viem'
 import type { SettleAccount } from '../../../bricks/kit'
 import type { PermittedCall } from '../../../bricks/kit/definition/account'
 import { groupBy } from '../agree/group-by'
@@ -56,7 +56,8 @@ function boundsOf({ transfers, account, mayBePaid }: Debt, asset: Hex): Bounds {
   const calls = account?.calls ?? []
   const lastSpending = calls.findLastIndex((call) => call.asset === asset)
   const mayBringFunds = calls.slice(0, Math.max(lastSpending, 0)).some(isOtherFunction)
-  const mayUseApproval = calls.some(isOtherFunction) && calls.some((call) => call.asset === asset && call.spender !== undefined)
+  // The Safe may have approved the function’s contract outside the job. Coins have no approvals.
+  const mayUseApproval = asset !== zeroAddress && calls.some(isOtherFunction)
   return { least: mayBringFunds || mayBePaid ? 0n : sent, most: mayUseApproval ? undefined : sent }
 }
 
@@ -79,3 +80,6 @@ export function missingOf(debts: readonly Debt[], asset: Hex, balance: bigint | 
     most: isUnlimited ? undefined : larger(most - (balance ?? 0n), 0n),
   }
 }
+
+/** Returns what is missing for `all` debts without revealing the amounts of other deployments. Those only make the `own` amount inexact. */
+export const ownPartOf = (own: Bounds, all: Bounds): Bounds => ({ least: own.least, most: all.most === own.most ? own.most : undefined })

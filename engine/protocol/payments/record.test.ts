@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { applyAbandoned } from './apply-abandoned'
+import { applyAdoption } from './apply-adoption'
 import { applyDone } from './apply-done'
 import { applyFailure } from './apply-failure'
 import { applyJobRemoval } from './apply-job-removal'
@@ -198,4 +199,24 @@ test('a held row is reported once for each cause, by its own run first', () => {
     isHeldRowUnreported({ ...reported, cause: 'unread' }, second, NONE),
     isHeldRowUnreported({ ...row, state: 'due' }, second, NONE),
   ]).toEqual([false, true, true, false, true, false, false])
+})
+
+describe('the rows of an earlier release', () => {
+  const item = { slot: 0, cause: 'safe_short_of_funds', reason: 'It failed.', remedy: '' }
+  const adopt = (rows, number, requests, hasLaterRun = true) =>
+    applyAdoption(rows, NONE, { run: runOf(number), item, isPolled: true, requests, hasLaterRun, atMs: number })
+  const a = requestFor('a', 5)
+  const statesOf = (rows) => rows.map(({ state, cause }) => `${state} ${cause}`)
+
+  test('one that may have left before the upgrade keeps its cause, and one that was listed since gets a new one', () => {
+    expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped safe_short_of_funds'])
+    expect(statesOf(poll(poll(adopt([], 1, [a]), 3, [held(a)]), 4, []))).toEqual(['dropped row_dropped'])
+    expect(statesOf(poll(adopt([], 1, [a], false), 2, []))).toEqual(['dropped row_dropped'])
+  })
+
+  test('a report takes the rows that were due, and leaves those that a reading has judged since', () => {
+    const due = poll([], 1, [a])
+    expect(adopt(due, 2, [a])).toMatchObject([{ state: 'held', itemRunNumber: 2, itemSlot: 0 }])
+    for (const rows of [poll([], 3, [a]), poll([], 1, [held(requestFor('a', 7))])]) expect(adopt(rows, 2, [a])).toEqual(rows)
+  })
 })

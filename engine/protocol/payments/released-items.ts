@@ -1,5 +1,6 @@
 // Releases up to 0.5.0 stored no payments. The key of their item for a failed report or run lists the first ten bytes of each unpaid id’s
-// hash, or for a message, of a hash of the id and its calls. No row can be made from that, so such an item stays until a run lists all its ids.
+// hash, or for a message, of a hash of the id and its calls. No row can be made from that, so an item whose run cannot be replayed
+// stays until a run lists all its ids.
 
 import { concatHex, type Hex, keccak256 } from 'viem'
 import type { PaymentRequest } from './payment'

@@ -20,7 +20,7 @@ export interface Shortfall {
   balance?: string
 }
 
-const UNKNOWN_AMOUNT = 'an unknown amount'
+export const UNKNOWN_AMOUNT = 'an unknown amount'
 
 const withUnit = (amount: bigint, { unit, decimals }: AssetFunds): string =>
   `${decimals === undefined ? `${amount} base units` : formatUnits(amount, decimals)} ${unit}`

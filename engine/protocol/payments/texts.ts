@@ -28,6 +28,7 @@ export const runEnded = (row: Payment, run: { number: number; reason: string }):
   reason: reasonOf(row, `Run ${run.number} ended without paying it. ${run.reason}`.trim()),
   remedy: 'A later run pays it if it has the same id. Otherwise, have it paid another way, and dismiss this item.',
 })
+
 export const ROW_DROPPED = 'row_dropped'
 
 export const rowDropped = (row: Payment): Hold => ({

@@ -5,7 +5,7 @@ import { Notice } from '../notices/notice'
 import { Remedy, shortfallCardOf } from './shortfall'
 
 const safe = `0x${'5a'.repeat(20)}` as const
-const shortfall = { amount: '0.2 ETH', safe, chain: 'eip155:1', isPolled: true, mayRepeatWork: false }
+const shortfall = { state: 'short', amount: '0.2 ETH', safe, chain: 'eip155:1', isPolled: true, mayRepeatWork: false }
 const item: OpenItem = {
   runId: runWith(3, 'skipped').id,
   runNumber: 3,
@@ -70,8 +70,12 @@ test('a Safe that has been funded is not asked for funds again', () => {
   expect(`${funded}${paying}`).not.toMatch(/0\.2 ETH|Copy 0x5a/)
 })
 
+test('an amount that has not been compared with the balance is not stated as a need', () => {
+  expect(show([{ ...item, shortfall: { ...shortfall, state: undefined } }])).toMatch(/may lack 0.2 ETH.*unless you already have/)
+})
+
 test('a balance that may not be enough is stated beside what may be missing', () => {
-  const html = show([{ ...item, shortfall: { ...shortfall, amount: 'up to 0.2 ETH', balance: '1 ETH' } }])
+  const html = show([{ ...item, shortfall: { ...shortfall, state: undefined, amount: 'up to 0.2 ETH', balance: '1 ETH' } }])
   expect(html).toMatch(/may lack up to 0.2 ETH.*The Safe now holds 1 ETH.*Copy 0x5a.*Retry/)
   expect(html).not.toContain('funded')
 })

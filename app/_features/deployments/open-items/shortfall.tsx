@@ -49,7 +49,7 @@ export function shortfallCardOf(
   const send = state === 'short' ? texts.send : balance ? texts.sendRest(balance) : texts.sendOnce
   const next = mayAct && retry ? texts.thenRetry : isPolled ? texts.thenWait : texts.thenDetails
   return {
-    headline: balance ? texts.mayLack(amount) : texts.headline(amount),
+    headline: state === 'short' ? texts.headline(amount) : texts.mayLack(amount),
     text: `${send(withChainNames(chain, chains))} ${next}${others}`,
     action: (
       <>

@@ -5,6 +5,7 @@ import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
 import { reviewUnpaidPayments } from '../../runs/safe/review-unpaid'
 import { restoredMsOf } from '../watermark'
+import { adoptReleasedItems } from './adopt-released-items'
 import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
 
@@ -26,7 +27,11 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
 /** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */
 export function startRecallLoop(deps: RuntimeDeps): PollLoop {
   const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
+  let hasAdopted = false
   return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {
+    // This comes first, because a check of a recovered call gives its item the key that needs payments.
+    if (!hasAdopted) await untilAborted(signal, adoptReleasedItems(deps, signal))
+    hasAdopted = true
     await untilAborted(signal, reconcileCalls(deps, signal))
     return INTERVAL_MS
   })

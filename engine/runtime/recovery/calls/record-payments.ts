@@ -1,4 +1,5 @@
-import type { NewOpenItem, NewRun } from '../../../interfaces'
+import type { SafePayload } from '../../../../bricks/kit/safe/payload'
+import type { NewOpenItem, NewRun, RunRecord } from '../../../interfaces'
 import type { KeptCall } from '../../../protocol/attest/kept-call'
 import { requestOf } from '../../../protocol/payments/requests'
 import { triggerOf } from '../../../protocol/schedule/due'
@@ -12,23 +13,32 @@ import { recordFailure } from '../../runs/safe/record-failure'
 
 /** Records the payments of a recovered call before its item is first opened. Returns false if they are all settled, so that it needs none. */
 export async function recordRecoveredPayments(deps: RuntimeDeps, call: KeptCall, holder: NewRun, item: NewOpenItem): Promise<boolean> {
-  const { store, catalogue } = deps
+  const { store } = deps
   const batch = batchOf({ receiver: call.report.receiver, payload: call.payload })
   if (!batch || (await store.itemState(holder.run, item.slot))) return true
   await store.recordRun(holder)
   const run = await store.run(holder.run)
   if (!run) return true
-  const { content } = (await loadVersion(deps, run.deploymentId, holder.version)).bundle
+  const { job, ...payments } = await loadRecoveredPayments(deps, { ...run, version: holder.version }, call.chain, batch)
+  return (await recordFailure(deps, job, { run, item, ...payments })) || !isKeyed(batch)
+}
+
+/** Returns what the batch of a recovered call asks for. Its ids are unknown, because a payload has only their hashes. */
+export async function loadRecoveredPayments(
+  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  run: Pick<RunRecord, 'deploymentId' | 'version'>,
+  chain: string,
+  batch: SafePayload,
+) {
+  const { catalogue } = deps
+  const { content } = (await loadVersion(deps, run.deploymentId, run.version)).bundle
   const allowances = content.settlements.flatMap(({ node, account }) =>
-    account?.chain === call.chain ? (accountOf(content, catalogue, node)?.allowances ?? []) : [],
+    account?.chain === chain ? (accountOf(content, catalogue, node)?.allowances ?? []) : [],
   )
   const trigger = triggerOf(content, catalogue)
-  const failure = {
-    run,
-    item,
+  return {
+    job: paymentJobOf(run, { ...batch, chain }),
     isPolled: trigger !== null && !isQueuedTrigger(trigger),
     requests: batch.items.map((one) => requestOf(one, allowances)),
   }
-  const job = paymentJobOf(run, { ...batch, chain: call.chain })
-  return (await recordFailure(deps, job, failure)) || !isKeyed(batch)
 }

@@ -17,8 +17,8 @@ const deployList = (safe: TestSafe, settings = {}, version = 2) =>
   payments.deploy(safe, payments.listGraph(safe, { calls: [PAY], ...settings }, version), [])
 type Job = Awaited<ReturnType<typeof deployList>>
 
-async function stateOf({ queue }: Job): Promise<string> {
-  const shortfalls = await readShortfalls(deps, queue.id)
+async function stateOf({ queue }: Job, options = {}): Promise<string> {
+  const shortfalls = await readShortfalls(deps, queue.id, options)
   return shortfalls
     .map(({ state, amount, items }) => `${state} ${amount}: ${items.map((one) => (one.isPaying ? 'paying' : 'waiting')).sort()}`)
     .join()
@@ -68,8 +68,10 @@ test('two deployments of one owner share the Safe’s balance until one is close
   const { run } = await second.run({ 1: '3' })
   await payments.expire()
   await second.until(run.id, ({ events }) => events.some(({ type }) => type === 'settlement.failed'), true)
+  expect(await findingsOf(first)).toMatchObject([{ headline: 'The Safe needs at least 1 ETH more.' }])
   await fund(safe, '2')
-  expect([await stateOf(first), await stateOf(second)]).toEqual(['short 3 ETH: waiting', ''])
+  expect([await stateOf(first, { revealsOthers: true }), await stateOf(second)]).toEqual(['short 3 ETH: waiting', ''])
+  expect(await stateOf(first)).toBe('undefined an unknown amount: waiting')
   await second.queue.act('close')
   expect(await stateOf(first)).toBe('funded 0 ETH: waiting')
 })

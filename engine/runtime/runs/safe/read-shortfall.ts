@@ -3,7 +3,7 @@ import { Fault } from '../../../../bricks/kit'
 import { nameUnit } from '../../../../bricks/kit/safe/unit'
 import type { BlockRef, Chain } from '../../../interfaces'
 import { groupBy } from '../../../protocol/agree/group-by'
-import { missingOf } from '../../../protocol/payments/funding'
+import { missingOf, ownPartOf } from '../../../protocol/payments/funding'
 import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
 import { type Shortfall, shortfallOf } from '../../../protocol/payments/shortfall'
 import { symbolOf } from '../../../protocol/settle/profiles/coin-symbols'
@@ -31,17 +31,25 @@ type WaitingItem = NonNullable<TrackedDebt['item']> & {
   leaveOut?: string
 }
 
+export interface ShortfallOptions {
+  /**
+   * Whether the amount includes the payments of the owner’s other deployments. Only a reply to the owner or an admin may, because a guest
+   * could subtract this deployment’s rows from it. Findings and summaries are stored, and guests see them too.
+   */
+  revealsOthers?: boolean
+}
+
 /** Returns the shortfall of each Safe in which a deployment’s open items wait for funds. */
-export async function readShortfalls(deps: Deps, deployment: Hex): Promise<SafeShortfall[]> {
+export async function readShortfalls(deps: Deps, deployment: Hex, options?: ShortfallOptions): Promise<SafeShortfall[]> {
   const safes = await deps.store.awaitedSafes([deployment])
-  return Promise.all(safes.map(({ chain, safe }) => readShortfall(deps, deployment, { chain, safe })))
+  return Promise.all(safes.map(({ chain, safe }) => readShortfall(deps, deployment, { chain, safe }, options)))
 }
 
 /**
  * Compares a Safe’s balance of each asset that a deployment owes with all that its owner’s deployments will pay from it, each id once. The
  * balances and the paid ids are read at one block, so a payment is either in the sum or gone from the balance, and never both.
  */
-export async function readShortfall(deps: Deps, deployment: Hex, at: SafeRef): Promise<SafeShortfall> {
+export async function readShortfall(deps: Deps, deployment: Hex, at: SafeRef, options?: ShortfallOptions): Promise<SafeShortfall> {
   // The debts are loaded before the head, so that a payment which is recorded in between is not missed.
   const { debts, lastDoneMs } = await loadDebts(deps, deployment, at)
   const own = debts.filter((debt) => debt.deployment === deployment)
@@ -50,10 +58,13 @@ export async function readShortfall(deps: Deps, deployment: Hex, at: SafeRef): P
   const reading = chain && (await readSafe(chain, at.safe, debts, assets, lastDoneMs).catch(ignoreFault))
   const paidIds = reading?.paidIds ?? new Set()
   const unpaid = debts.filter(({ id }) => !paidIds.has(id))
+  const ownUnpaid = own.filter(({ id }) => !paidIds.has(id))
   const coin = symbolOf(at.chain, chain?.settings.local ?? false)
   const funds = [...assets].map(([asset, decimals]) => {
     const balance = reading?.balances.get(asset)
-    return { decimals, balance, unit: nameUnit(asset, coin, reading?.symbols ?? new Map()), missing: missingOf(unpaid, asset, balance) }
+    const all = missingOf(unpaid, asset, balance)
+    const missing = options?.revealsOthers ? all : ownPartOf(missingOf(ownUnpaid, asset, balance), all)
+    return { decimals, balance, unit: nameUnit(asset, coin, reading?.symbols ?? new Map()), missing }
   })
   const payingIds = new Set([...paidIds, ...debts.flatMap(({ id, isPaying }) => (isPaying ? id : []))])
   return { ...at, ...shortfallOf(funds), isRead: reading !== undefined, items: itemsOf(own, payingIds) }
