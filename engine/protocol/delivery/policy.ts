@@ -81,7 +81,8 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
   const hasOnceMessage = trackers.some(
     ({ countsSignedCalls, outputs }) => countsSignedCalls && outputs.some((id) => !content.settlements.some(({ node }) => node === id)),
   )
-  // Only a later run can make good these writes if they are lost, and the stored state would keep it from doing so.
+  // Only a later run can make good these writes if they are lost, and the stored state would keep it from doing so. That run also
+  // repeats such a message, which the compiler warns of (`checkOnceMessages`).
   const needsLaterRun = ({ isFeed, isAtMostOnce }: Write) => state === 'guard' || (isFeed && isAtMostOnce)
   const writes = workflow.writes.map((write): WritePolicy => {
     const reason = reasonOf(write, workflow)

@@ -1,7 +1,10 @@
 import { afterAll, expect, test } from 'vitest'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
-import { graphOf, type Nodes } from '../../analysis/stress/stress.fixture'
+import { catalogue, graphOf, type Nodes } from '../../analysis/stress/stress.fixture'
+import { compile } from '../../workflow/compile/compile'
+import { invalidateReadyTargets } from '../signer-sets/ensure-target'
 import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
+import { minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
 import { startWatchers } from '../testing/watchers.fixture'
 import { CHAIN, LOGGING, openQueue } from './queue.fixture'
@@ -9,7 +12,7 @@ import { OPERATORS, openQueueSuite } from './queue-suite.fixture'
 
 const VALIDITY_MS = 600_000
 let rainfall: number | undefined
-const source = await startLoopback((_, response) => response.end(JSON.stringify({ rainfall })))
+const source = await startLoopback((_, response) => response.end(JSON.stringify({ rainfall, due: true, time: '2020-01-01T00:00:00Z' })))
 const messages: string[] = []
 const hook = await startLoopback((request, response) => {
   messages.push(request.url ?? '')
@@ -42,7 +45,7 @@ async function deploy(nodes: Nodes, wires: string, { isWorking = false, operator
   const receiver = await placeReceiver(installation, isWorking ? LOGGING : revertingWith('paused'))
   const other = await placeReceiver(installation, LOGGING)
   const targets = {
-    pay: [{ chain: CHAIN, contract: receiver.address }],
+    ...(nodes.pay && { pay: [{ chain: CHAIN, contract: receiver.address }] }),
     ...(nodes.other && { other: [{ chain: CHAIN, contract: other.address }] }),
     ...(nodes.out && { out: [{ chain: CHAIN, contract: 'feed' }] }),
   }
@@ -189,6 +192,54 @@ test.each([
   await job.fix()
   for (const value of [61, 62]) await job.start(value).then(job.settle)
   expect([messages.length, await job.paid()]).toEqual([1, [61, 62]])
+})
+
+const onceMessage: Nodes = { once: ['once'], tell: ['notify', { url: hook.origin, message: 'It rains.' }] }
+const ONCE_MESSAGE = 'above.true>once.run once.pass>tell.run'
+const keeper: Nodes = {
+  due: ['json-select', { path: '$.due', as: 'bool' }],
+  agreedDue: ['identical'],
+  time: ['json-select', { path: '$.time', as: 'time' }],
+  agreedTime: ['identical'],
+  keeper: ['perform-once'],
+  pay: call,
+}
+const KEEPER =
+  'fetch.body>due.json due.value>agreedDue.value agreedDue.value>keeper.due fetch.body>time.json time.value>agreedTime.value ' +
+  'agreedTime.value>keeper.time keeper.pass>pay.run agree.value>pay.value'
+
+test.each([
+  ['behind Only once is sent again, as the compiler warns,', onceMessage, ONCE_MESSAGE, 2, ['tell']],
+  ['after the delivery is sent once', { tell: onceMessage.tell }, 'pay.delivered>tell.run', 1, []],
+])('a message %s if the next run repeats a lost call behind Perform once', async (_, message, wires, sent, warned) => {
+  messages.length = 0
+  const workflow = [{ ...keeper, ...message }, `${KEEPER} ${wires}`] as const
+  const job = await deploy(...workflow, { operators: [] })
+  await job.rain(60)
+  await job.settle()
+  await job.expire()
+  await job.fix()
+  for (const value of [61, 62]) await job.start(value).then(job.settle)
+  expect([messages.length, await job.paid()]).toEqual([sent, [61]])
+  const { diagnostics } = compile(rainGraph(...workflow), catalogue)
+  expect(diagnostics.flatMap(({ code, node }) => (code === 'message_may_repeat' ? node : []))).toEqual(warned)
+})
+
+test('a message behind Only once is sent again if the next run repeats a lost feed write behind Only once', async () => {
+  messages.length = 0
+  const wires = `${ONCE_MESSAGE} agree.value>final.value final.value>out.value`
+  const job = await deploy({ ...onceMessage, ...feed, final: ['once'] }, wires, { operators: [] })
+  const address = (await installation.engine.getDeployment(job.id)).targets.out?.[0]?.receiver ?? '0x'
+  const miner = minerOf(installation.anvil.url)
+  await miner.setCode({ address, bytecode: revertingWith('paused') })
+  await job.rain(60)
+  await job.settle()
+  await job.expire()
+  // The next run creates the real feed.
+  await miner.setCode({ address, bytecode: '0x' })
+  invalidateReadyTargets(deps)
+  for (const value of [61, 62]) await job.start(value).then(job.settle)
+  expect([messages.length, await job.shows()]).toEqual([2, [61]])
 })
 
 test('an upgrade from version 1 to version 2 keeps the state', async () => {

@@ -18,6 +18,7 @@ import { checkFinalityLag } from './checks/check-finality-lag'
 import { checkHeartbeats } from './checks/check-heartbeats'
 import { checkHosts } from './checks/check-hosts'
 import { checkLooksBack } from './checks/check-looks-back'
+import { checkOnceMessages } from './checks/check-once-messages'
 import { checkOptionalValues } from './checks/check-optional-values'
 import { checkPartialTotals } from './checks/check-partial-totals'
 import { checkPlainHttp } from './checks/check-plain-http'
@@ -196,6 +197,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     ...checkStoppedReference(resolved),
     ...checkAwaitedValues(resolved),
     ...checkUntrackedWrites(resolved, original.meta.targets),
+    ...checkOnceMessages(validNodes, afterWrites.of),
     ...checkOptionalValues(validNodes, loops.of),
     ...checkUnverified(resolved, invalidNodeIds),
     ...checkUnused(resolved),

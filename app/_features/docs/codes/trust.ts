@@ -75,6 +75,13 @@ export const trustCodes: CodeGroup = {
         'The workflow has a Jump limit, or an Only once that is version 1 or leads to a feed, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the second write to a workflow of its own, or wire it after that brick. For a call or message, upgrade Only once.',
     },
+    message_may_repeat: {
+      title: 'A message behind Only once can be sent again',
+      cause:
+        'The message’s run also writes a feed behind Only once, or writes in a workflow that has Perform once. If that write is lost, the run’s state is not stored, so that the next run can repeat the write. That run sends the message again. Only once also cannot count a message that waits for a write’s result.',
+      remedy:
+        'Move the message, behind Only once, to a workflow of its own. To announce every delivered call instead, remove the message’s Only once and wire the call’s “Delivered” output to its “Run”.',
+    },
     decides_nothing: {
       title: 'A Condition decides nothing yet',
       cause: 'A Condition or Switch tests a value, but no write or message waits for its result. Only the editor reports this.',

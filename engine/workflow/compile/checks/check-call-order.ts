@@ -1,11 +1,8 @@
-import { autoWirePorts } from '../../../../bricks/kit'
 import type { Diagnostic } from '../../graph/diagnostic'
 import type { Graph } from '../../graph/graph'
 import { ownEntryOf } from '../../graph/of-node'
 import type { ResolvedNode } from '../resolve'
-
-/** Maps each brick that decides whether a node runs to the branch that it must take. */
-type Conditions = ReadonlyMap<string, string>
+import { type Conditions, canRunTogether, conditionsOf } from './conditions-of'
 
 /**
  * Warns where a graph suggests an order that nothing enforces: two different calls that can be due in one run, and a message that is due
@@ -33,7 +30,7 @@ export function checkCallOrder(
         (other) =>
           functions.get(other) !== functions.get(call) &&
           mayShareChain(chainsOf(other), chainsOf(call)) &&
-          [...of(call)].every(([id, branch]) => (of(other).get(id) ?? branch) === branch),
+          canRunTogether(of(call), of(other)),
       )
     if (!earlier) return []
     const message = `This call is sent after that of ${earlier.node.id} only because of their places in the graph. Anyone can deliver them in another order, and one can fail without the other. If they depend on each other, list them in one Safe calls brick.`
@@ -65,30 +62,4 @@ export function checkCallOrder(
     ]
   })
   return [...unordered, ...premature]
-}
-
-/** Returns the conditions of each node. A brick that joins branches keeps only those that all of its branches share. */
-function conditionsOf(nodes: readonly ResolvedNode[]): Map<string, Conditions> {
-  const byId = new Map(nodes.map((one) => [one.node.id, one]))
-  const all = new Map<string, Conditions>()
-  for (const { node, from, inputs } of nodes) {
-    const wires = Object.entries(from).map(([port, ref]) => {
-      const source = byId.get(ref.node)
-      const branch = source && branchOf(source, ref.port)
-      const conditions = new Map(all.get(ref.node))
-      if (branch !== undefined) conditions.set(ref.node, branch)
-      return { isJoined: inputs[port]?.absent === 'omit', conditions }
-    })
-    const joined = wires.filter(({ isJoined }) => isJoined)
-    const shared = [...(joined[0]?.conditions ?? [])].filter(([id, branch]) => joined.every((wire) => wire.conditions.get(id) === branch))
-    all.set(node.id, new Map([...shared, ...wires.flatMap(({ isJoined, conditions }) => (isJoined ? [] : [...conditions]))]))
-  }
-  return all
-}
-
-/** Returns the signal that fires whenever an output has a value, or undefined if the output always has one. */
-function branchOf({ brick, outputs }: ResolvedNode, port: string): string | undefined {
-  if (outputs[port] === 'signal') return brick.kind === 'trigger' && port === 'run' ? undefined : port
-  if (brick.kind === 'trigger' || brick.editor?.autoWireHints?.always) return undefined
-  return autoWirePorts(brick, outputs).gate
 }
