@@ -3,7 +3,6 @@
 import { count } from '../model/ledger.fixture'
 import { act, BUSY, refusedAs } from './acts.fixture'
 import type { Copy } from './copy.fixture'
-import { isBetweenAttempts } from './edits.fixture'
 import { listItems } from './items.fixture'
 import { addressOf, isAsListed, type Job, listedOrders, nextOrder, rowIdOf } from './ledger.fixture'
 import type { World } from './world.fixture'
@@ -40,7 +39,9 @@ async function canReplaceList(world: World, copy: Copy, job: Job): Promise<boole
     if (!transfer) return false
     if (!isAsListed(transfer, order) && !items.some(({ named }) => named.includes(order))) return false
   }
-  return isBetweenAttempts([copy], job)
+  // A run that has not read the list yet would take the new rows for those of its own round, which the manual warns of.
+  const runs = await copy.engine.store.runs({ deployment: job.deployment, limit: 1_000 })
+  return runs.every(({ status, endedMs }) => endedMs !== null || status === 'settling')
 }
 
 /** Starts a round that pays the same staff other amounts, or adds a new person to the newest round. */
