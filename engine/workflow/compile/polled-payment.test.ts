@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { bundleOf } from '../../runtime/testing/installation.fixture'
 import { catalogueOf } from './catalogue'
-import { isOnlyStartedByTrigger } from './polled-payment'
+import { isListOfEveryRun } from './polled-payment'
 import { graphOf, payListSettings, TOKEN, VAULT } from './safe-calls.fixture'
 
 const catalogue = catalogueOf(bricks)
@@ -23,5 +23,5 @@ test.each([
     },
     ['start.run > fetch.run', 'fetch.body > agree.value', 'agree.value > pay.items', ...wires],
   )
-  expect(isOnlyStartedByTrigger(bundleOf(graph).content, catalogue, 'pay')).toBe(expected)
+  expect(isListOfEveryRun(bundleOf(graph).content, catalogue, 'pay')).toBe(expected)
 })

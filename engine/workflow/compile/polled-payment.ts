@@ -21,8 +21,9 @@ export function polledPaymentOf(content: Content, catalogue: Catalogue, node: st
   return sources.length > 0 || id.sources.every(({ origin }) => origin === 'constant') ? 'list' : undefined
 }
 
-/** Whether no value of the trigger reaches a step, so that every run pays the same, whichever message or event has started it. */
-export function isOnlyStartedByTrigger(content: Content, catalogue: Catalogue, node: string): boolean {
+/** Whether a step pays a list that no value of the trigger affects, so that every run reads it, whichever message or event has started it. */
+export function isListOfEveryRun(content: Content, catalogue: Catalogue, node: string): boolean {
+  if (polledPaymentOf(content, catalogue, node) !== 'list') return false
   const inputs = Object.keys(content.plan.steps.find(({ id }) => id === node)?.inputs ?? {}).filter((name) => name !== 'run')
   const upstream = inputs.flatMap((input) => stepsBehind(content, node, input))
   return upstream.every(({ brick, version }) => findBrick(catalogue, brick, version)?.kind !== 'trigger')

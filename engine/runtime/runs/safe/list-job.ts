@@ -1,6 +1,8 @@
 import type { AccountList, SettleAccount } from '../../../../bricks/kit/definition/account'
 import type { PaymentJob } from '../../../protocol/payments/payment'
 import { RUN_KINDS } from '../../../protocol/record/run-status'
+import { isListOfEveryRun } from '../../../workflow/compile/polled-payment'
+import type { RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 
 /** One pay list of a run that is choosing its due rows. */
@@ -19,6 +21,17 @@ export interface ListJob {
 /** Whether later runs read a run’s payments from their source again. A Form that names a round reads that round’s list each time. */
 export const isPolledBy = ({ kind }: Pick<PreparedRun['run'], 'kind'>, list: Pick<AccountList, 'round'> | undefined): boolean =>
   !RUN_KINDS[kind].hasOwnInput || (kind === 'form' && list?.round !== undefined)
+
+/** Like {@link isPolledBy}, for one step. Its list is polled too if the run’s message or event has only started the reading. */
+export function isStepPolled(
+  { catalogue }: Pick<RuntimeDeps, 'catalogue'>,
+  { run, bundle }: Pick<PreparedRun, 'run' | 'bundle'>,
+  node: string,
+  list?: Pick<AccountList, 'round'>,
+): boolean {
+  const readsAfterTrigger = RUN_KINDS[run.kind].isQueued && run.kind !== 'call_retry'
+  return isPolledBy(run, list) || (readsAfterTrigger && isListOfEveryRun(bundle.content, catalogue, node))
+}
 
 /** Names a Safe’s job in the record of a run’s deployment. */
 export const paymentJobOf = (

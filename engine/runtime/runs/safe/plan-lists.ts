@@ -6,7 +6,7 @@ import { accountOf } from '../../../workflow/compile/accounts'
 import type { RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { tailInputOf } from '../outcome'
-import { isPolledBy, type ListJob } from './list-job'
+import { isStepPolled, type ListJob } from './list-job'
 import { recordList, recordSingleReports } from './record-readings'
 import { holdAllRows, isUncompared, type RowSelection, selectRows } from './select-rows'
 
@@ -36,7 +36,7 @@ export async function planLists(
   for (const [node, list] of lists) {
     const account = accountOf(content, deps.catalogue, node)
     if (!account) throw new Error(`The step ${node} has a list, but no Safe.`)
-    const job: ListJob = { run, bundle, node, list, account, deadlineMs, isPolled: isPolledBy(run, list) }
+    const job: ListJob = { run, bundle, node, list, account, deadlineMs, isPolled: isStepPolled(deps, loaded, node, list) }
     let selection: RowSelection
     try {
       selection = await selectRows(deps, job)

@@ -20,7 +20,7 @@ import { accountItemsOf } from '../../../workflow/compile/pay-list/account-items
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
-import { isPolledBy, type ListJob, paymentJobOf } from './list-job'
+import { isStepPolled, type ListJob, paymentJobOf } from './list-job'
 import type { RowSelection } from './select-rows'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'clock' | 'catalogue'>
@@ -75,7 +75,7 @@ export async function recordSingleReports(deps: Deps, { run, bundle }: PreparedR
     const trace = ownEntryOf(traces, node)
     const report = reports.find((one) => one.node === node)
     const batch = report && batchOf(report)
-    const isPolled = isPolledBy(run, undefined)
+    const isPolled = isStepPolled(deps, { run, bundle }, node)
     const isPolledList = isPolled && account?.ids?.field !== undefined
     if (!account || !trace || !(isKeyed(batch) || (isPolledList && trace.isNothingDue))) continue
     const ids = new Map(accountItemsOf(content, deps.catalogue, node, trace.inputs).map(({ key, id }) => [key, id]))

@@ -13,7 +13,7 @@ import { chainOf, type RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import type { SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
-import { isPolledBy, paymentJobOf } from './list-job'
+import { isStepPolled, paymentJobOf } from './list-job'
 import { type FinalRecord, readKeys, readKeysPaidIn } from './read-module'
 import { recordDone } from './record-done'
 import { recordFailure } from './record-failure'
@@ -54,7 +54,7 @@ export async function recordReports(
     const listed = list ? list.rows.map((row) => requestOf(row, [], '')) : requestsOf(first, names)
     await supersedeReleasedItems(deps, run, job, listed)
 
-    const isPolled = isPolledBy(run, list)
+    const isPolled = isStepPolled(deps, loaded, node, list)
     const hasStateIds = paymentIdOf(bundle.content, deps.catalogue, node)?.main?.origin === 'state'
     for (const report of reports) {
       const item = openItems.find(({ slot }) => slot === report.slot.report.slot)

@@ -17,7 +17,7 @@ import type { PreparedRun } from '../load'
 import { outcomeOf } from '../outcome'
 import { failureOf, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
-import { isPolledBy, paymentJobOf } from './list-job'
+import { isStepPolled, paymentJobOf } from './list-job'
 import { readItems } from './read-module'
 import { readShortfall } from './read-shortfall'
 
@@ -109,7 +109,7 @@ async function describeUnpaid(deps: RuntimeDeps, loaded: PreparedRun, { report }
 async function claimFailure(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult, batch: SafePayload): Promise<boolean> {
   const { run } = loaded
   const { chain, node } = slot.report
-  if (!isPolledBy(run, (await outcomeOf(deps, loaded)).lists?.get(node))) return true
+  if (!isStepPolled(deps, loaded, node, (await outcomeOf(deps, loaded)).lists?.get(node))) return true
   const job = paymentJobOf(run, { ...batch, chain })
   if (!isKeyed(batch)) return !(await deps.store.hadOpenItem(run, repeatedKeyOf(jobKeyOf(job))))
   const cause = failureOf(slot)?.code ?? slot.review?.mismatch?.code ?? slot.state

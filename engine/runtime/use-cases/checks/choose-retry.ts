@@ -10,7 +10,7 @@ import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { isOnlyStartedByTrigger, polledPaymentOf } from '../../../workflow/compile/polled-payment'
+import { isListOfEveryRun, polledPaymentOf } from '../../../workflow/compile/polled-payment'
 import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -80,11 +80,10 @@ async function findJob({ store, catalogue }: Deps, version: LoadedVersion, repor
 function polledPaymentOfJob({ catalogue }: Deps, { bundle: { content } }: LoadedVersion, job: string) {
   const write = content.settlements.find(({ account }) => account && jobKeyOf(account) === job)
   if (!write) return undefined
-  const polled = polledPaymentOf(content, catalogue, write.node)
   // A recovered run has no kind that says what started it, but its version’s trigger does.
   const { delivery, watch } = triggerOf(content, catalogue) ?? {}
-  if (!delivery && !watch) return polled
-  return polled === 'list' && isOnlyStartedByTrigger(content, catalogue, write.node) ? polled : undefined
+  if (!delivery && !watch) return polledPaymentOf(content, catalogue, write.node)
+  return isListOfEveryRun(content, catalogue, write.node) ? 'list' : undefined
 }
 
 /** Whether a later run has agreed on what the sources show, and has got far enough to replace an item with the same id. */
