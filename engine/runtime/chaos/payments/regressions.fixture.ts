@@ -57,14 +57,15 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
       ['listByInterval', 'simulated workers'],
       ['listByInterval', 'nodes'],
       ['listByThreshold', 'simulated workers'],
+      ['listByThreshold', 'simulated workers'],
     ],
     rounds: [
       { customers: ['order'], disruption: 'refusals' },
       { disruption: 'refusals' },
-      { customers: ['outage', 'outage', 'none'], disruption: 'refusals' },
+      { customers: ['outage', 'outage', 'none', 'none'], disruption: 'refusals' },
       { disruption: 'refusals' },
-      { customers: ['outage', 'outage', 'change'], edits: ['recipient', 'cancel', 'none'] },
-      { owners: ['attendOldest'] },
+      { customers: ['outage', 'outage', 'outage', 'none'], edits: ['recipient', 'cancel', 'cancel', 'amount'] },
+      { owners: ['attendOldest'], customers: ['none', 'none', 'none', 'change'] },
     ],
   },
 ]
