@@ -58,6 +58,12 @@ describe('a polled list', () => {
     expect(summarize(poll(first, 2, []))).toEqual(['a 5 dropped row_dropped own item of run 2'])
   })
 
+  test('forgets the former values of a row that a lost run has paid as it is listed now', () => {
+    const restored = poll([], 1, [held(requestFor('a', 5))])
+    const read = poll(restored, 2, [requestFor('a', 7)], { paid: { a: 7 } })
+    expect(pay(read, 'a', 7).map(({ state }) => state)).toEqual(['paid'])
+  })
+
   test('drops only the rows of its own round, and none of a message', () => {
     const january = poll(receive([], 1, [held(requestFor('m', 1))]), 2, [held(requestFor('a/Jan', 5, 'Jan'))], { round: 'Jan' })
     expect(poll(january, 3, [], { round: 'Feb' }).map(({ state }) => state)).toEqual(['held', 'held'])
