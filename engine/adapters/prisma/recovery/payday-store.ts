@@ -38,6 +38,8 @@ export interface PaydayStore {
   splitPaydays(range: Paydays, parts: readonly Pick<Paydays, 'fromMs' | 'untilMs'>[]): Promise<void>
   /** Stores a check. Times with the same `work` share one item, which closes with any later time. */
   savePayday(payday: Paydays, check: PaydayCheck): Promise<void>
+  /** Makes the next check of a deployment’s open paydays due. */
+  wakePaydays(deployment: Hex): Promise<void>
   /** Returns the payday of this time, unless it is closed. */
   payday(deployment: Hex, paydayMs: number): Promise<Paydays | null>
   /** Returns until when a former installation may have run a deployment, or 0. Until the engine has dealt with a restore, that is `nowMs`. */
@@ -76,6 +78,9 @@ export const createPaydayStore = (db: Database): PaydayStore => ({
       await tx.payday.createMany({ data, skipDuplicates: true })
     }),
   savePayday: (payday, check) => db.$transaction((tx) => saveCheck(tx, payday, check)),
+  async wakePaydays(deploymentId) {
+    await db.payday.updateMany({ where: { deploymentId, hasItem: true }, data: { checkMs: 0 } })
+  },
   async lostUntilMs(id, nowMs) {
     const rows = await db.$queryRaw`select (case when recalls_due > 0 or coalesce(recalled_ms, created_ms) <
         (select max((restore->>'restoredMs')::bigint) from instance) then ${nowMs}::bigint else coalesce(recalled_ms, 0) end)::float8 as ms

@@ -57,6 +57,15 @@ export async function recordEvents(deps: RuntimeDeps, pass: ChainPass, job: Foll
     }
   }
   await recordDone(deps, job, [...(await withIds(deps, job, ids)), ...calls])
+  await wakeItems(deps, job, calls)
+}
+
+/** The item of a payday, or of a call without an id, closes only by a check of its own, which may be minutes away. */
+async function wakeItems({ store, clock }: RuntimeDeps, { deployment }: FollowedJob, calls: readonly DoneCall[]): Promise<void> {
+  await store.wakePaydays(deployment)
+  const atMs = clock.nowMs()
+  for (const run of new Set(calls.flatMap((call) => call.run?.id ?? [])))
+    await store.advance({ run, from: ['failed', 'partly_settled'], wakeMs: atMs, atMs })
 }
 
 function groupByTransaction(logs: Logs): Transaction[] {
