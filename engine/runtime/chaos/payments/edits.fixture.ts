@@ -1,6 +1,8 @@
+import type { RunRecord } from '../../../interfaces'
 import { count } from '../model/ledger.fixture'
 import type { Copy } from './copy.fixture'
 import { addressOf, type Job, listedOrders, nextOrder, type Order, paysValues, TOKEN_UNIT } from './ledger.fixture'
+import { ROUND_MS } from './workflows.fixture'
 import type { World } from './world.fixture'
 
 /** What a customer corrects in one row of a list. */
@@ -13,7 +15,11 @@ const AMOUNT_STEP = 100n * TOKEN_UNIT
 /** Whether no run is between reading a job’s source and signing. Such a run cannot know of an edit. */
 export async function isBetweenAttempts(copies: Copy[], { deployment }: Job): Promise<boolean> {
   const runs = await Promise.all(copies.map(({ engine }) => engine.store.runs({ deployment, limit: 1_000 })))
-  return runs.flat().every(({ status }) => status !== 'observing' && status !== 'attesting')
+  const nowMs = copies[0]?.engine.clock.nowMs() ?? 0
+  // A run that a kill has left due may have been observed already, and its members then repeat what they have seen.
+  const mayHaveRead = ({ status, createdMs }: RunRecord) =>
+    status === 'observing' || status === 'attesting' || (status === 'due' && createdMs < nowMs - (nowMs % ROUND_MS))
+  return !runs.flat().some(mayHaveRead)
 }
 
 /** Chooses the oldest unpaid row, which is the likeliest to have a failed report, or else the newest paid one. */

@@ -113,10 +113,14 @@ export async function openRounds(world: World) {
     if (endsWhen !== 'pending') {
       await chain.mine(1)
       if (disruption === 'reorg') await Promise.all([main.engine.monitor(), world.submittedRuns()]).then(() => chain.reorg(1, 0))
-      if (endsWhen === 'final') await world.finalize()
+      if (endsWhen === 'final') await world.finalize().then(main.syncPayments)
       await work(main)
     }
-    if (endsWhen === 'final') await checkStatements(world, main)
+    if (endsWhen === 'final') {
+      // A run that has found an outsider’s delivery is due again at once, and a turn claims each run only once.
+      if ((await main.engine.database.dueRuns(clock.nowMs())).length > 0) await work(main)
+      await checkStatements(world, main)
+    }
     for (const job of jobs) await Promise.all([checkInstalments(world, main, job), listItems(world, main, job)])
     played++
   }

@@ -74,9 +74,8 @@ async function checkItems(world: World, copy: Copy, job: Job, final: FinalPaymen
   }
 }
 
-/** Lets the engine search the chain once, and compares each Safe job’s statement and open items with the final blocks. */
+/** Compares each Safe job’s statement and open items with the final blocks, which the engine must have searched. */
 export async function checkStatements(world: World, copy: Copy) {
-  await copy.syncPayments()
   for (const job of world.jobs.filter(({ paysFromSafe }) => paysFromSafe)) {
     const known = job.faults.size
     const [final, { paid, total }] = await Promise.all([readFinalPayments(world, job), copy.readStatement(job)])
