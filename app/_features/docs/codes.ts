@@ -22,6 +22,7 @@ import { settlementCodes } from './codes/settlement'
 import { consequenceCodes } from './codes/signing/consequences'
 import { proposalCodes } from './codes/signing/proposals'
 import { sourceCodes } from './codes/source'
+import { statementCodes } from './codes/statements'
 import { statusPageCodes } from './codes/status-page'
 import { substrateEntryCodes } from './codes/substrate/entries'
 import { substrateWriteCodes } from './codes/substrate/write'
@@ -52,6 +53,7 @@ export const codeGroups: readonly CodeGroup[] = [
   substrateEntryCodes,
   settlementCodes,
   safeGrantCodes,
+  statementCodes,
   requestCodes,
   substrateWriteCodes,
   effectCodes,

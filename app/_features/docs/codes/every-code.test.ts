@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { CAUSES } from '@/engine/core'
+import { SHORT_OF_FUNDS } from '@/engine/protocol/settle/safe-batch/short-of-funds'
 import { codeGroups } from '../codes'
 
 const root = path.resolve(import.meta.dirname, '../../../..')
@@ -29,6 +30,9 @@ for (const file of sources) {
     for (const [, given = ''] of text.matchAll(pattern))
       for (const [, code = ''] of given.matchAll(QUOTED)) if (!FOREIGN.has(code)) raised.set(code, file)
 }
+
+// Several modules decide by this code, so they share a constant.
+raised.set(SHORT_OF_FUNDS, 'a constant')
 
 // Alerts with these causes carry the code of the error behind them.
 const WITHOUT_OWN_CODE = ['run_failed', 'transaction_stuck', 'transaction_cancelled', 'events_skipped']
