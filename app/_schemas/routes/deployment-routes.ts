@@ -238,6 +238,7 @@ export const deploymentRoutes = {
       'run_needs_message',
       'run_needs_chain',
       'run_needs_schedule',
+      'bad_value',
     ],
     access: allow.deployment.editors,
     audit: { title: 'Run now', isFrequent: true, describe: describeRunAct },

@@ -14,6 +14,7 @@ export const statuses: Readonly<Record<string, number>> = {
   not_a_graph: 400,
   not_a_job: 400,
   bad_job: 400,
+  bad_value: 400,
   not_json: 400,
   newer_format: 400,
   too_many_nodes: 400,
