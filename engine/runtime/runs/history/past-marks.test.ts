@@ -18,7 +18,7 @@ const runOf = (number) => numberToHex(number, { size: 32 })
 const markOf = (number) => ({ run: runOf(number), observedAtMs: number * BLOCK_MS })
 const target = { chain: id, anchor: runOf(1), receiver: '0x00000007' }
 const report = { ...target, deployment: runOf(2), run: runOf(100), slot: 0, observedAt: 100 * BLOCK_MS, validUntil: 120 * BLOCK_MS }
-const loaded = { deployment: { id: report.deployment }, terms: { validityMs: 120_000 } }
+const loaded = { deployment: { id: report.deployment }, terms: { validityMs: 120_000 }, bundle: { digest: report.deployment } }
 
 /** A chain on which each mark is delivered in the block of its time, and whose node keeps the states from the block `oldest` on. */
 function depsOf(marks, oldest = 0) {

@@ -54,7 +54,7 @@ test.each([
     const deps = { store, clock: { nowMs: () => 0 }, chains: new Map([['eip155:1', {}]]) }
     const loaded = {
       run: { id: SECOND, kind },
-      bundle: { content: { settlements: [{ node: 'pay', outcomePort: 'summary', account: {} }] } },
+      bundle: { content: { plan: { steps: [] }, settlements: [{ node: 'pay', outcomePort: 'summary', account: {} }] } },
     }
     const { outputs } = await withUnpaid(deps, loaded, 'pay', result, [
       { slot: { report: { chain: 'eip155:1' }, state: 'expired', review }, result },
