@@ -14,9 +14,9 @@ import type { Answer, ExcludedAnswer, PricedAnswer } from '../kit/exchanges/ask'
 import { type Minimum, minimumOf } from '../kit/sources/compare'
 import { tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
-import type { PriceOracleConfig } from './config'
+import { minMarketsOf, type PriceOracleConfig } from './config'
 import { findDissenters, timeOfMedian } from './dissenters'
-import { type Leg, MIN_RATE_SOURCES, quotesInStablecoin, type Rate } from './sources'
+import { type Leg, type MarketContext, MIN_RATE_SOURCES, quotesInStablecoin, type Rate } from './sources'
 
 /** The price aggregated from all sources of one pair. */
 export interface LegPrice {
@@ -36,7 +36,13 @@ type UsdRate = { ok: true; amount: string; timeMs: number } | { ok: false; name:
 type Reporter = Pick<ExecuteContext<PriceOracleConfig, 'http'>, 'explain' | 'note'> & { warn(doubt: string): void }
 
 /** Compares the markets of a rate like those of any pair. A failure is returned, because markets that quote dollars need no rate. */
-export function aggregateRate(config: PriceOracleConfig, { coin, sources }: Rate, answers: readonly Answer[], reporter: Reporter): UsdRate {
+export function aggregateRate(
+  config: PriceOracleConfig,
+  { coin, sources }: Rate,
+  answers: readonly Answer[],
+  reporter: Reporter,
+  { version }: MarketContext,
+): UsdRate {
   const [only, second] = answers
   if (only && !second) return only.ok ? only : { ...only, name: `${only.source.title}’s ${only.source.symbol}` }
   const name = `${coin}/USD`
@@ -44,7 +50,7 @@ export function aggregateRate(config: PriceOracleConfig, { coin, sources }: Rate
   // The same exchange may also quote the main pair, so its exclusion here must not read like one there.
   const named = answers.map((answer) => ({ ...answer, source: { ...answer.source, title: `${answer.source.title} ${name}` } }))
   try {
-    const { amount, timeMs } = aggregateLeg(rules, { base: coin, quote: 'USD', sources }, named, new Map(), reporter, true)
+    const { amount, timeMs } = aggregateLeg(rules, { base: coin, quote: 'USD', sources }, named, new Map(), reporter, { version })
     return { ok: true, amount: writeDecimal(amount), timeMs }
   } catch (error) {
     return { ok: false, name, fault: Fault.from(error) }
@@ -58,22 +64,23 @@ export function aggregateLeg(
   answers: readonly Answer[],
   rates: ReadonlyMap<string, UsdRate>,
   { explain, note, warn }: Reporter,
-  namesFailedRate: boolean,
+  { version, isFirstRelease }: Pick<MarketContext, 'version' | 'isFirstRelease'>,
 ): LegPrice {
-  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, namesFailedRate) : answer))
+  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, !isFirstRelease) : answer))
   const priced = converted.filter((answer) => answer.ok)
   const failed = converted.filter((answer) => !answer.ok)
   const explainExclusion = ({ source, fault, rate }: ExcludedSource) =>
     explain(`${source.title} excluded: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
   failed.forEach(explainExclusion)
   const { maxSpread } = config
-  const minimum = minimumOf(answers, config)
-  const { dropped, median, apart } = findDissenters(leg, priced, config, minimum)
+  const minimum = minimumOf(answers, { minSources: minMarketsOf(config), sharesVotes: version >= 5 })
+  const { dropped, counted, median, apart } = findDissenters(leg, priced, config, minimum, version)
   dropped.forEach(explainExclusion)
   for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
   const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
-  if (minimum.count(accepted) < minimum.needed) throw tooFewSourcesFault(minimum, leg, minimum.count(accepted), excluded)
+  const count = minimum.count(counted ?? accepted)
+  if (count < minimum.needed) throw tooFewSourcesFault(minimum, leg, count, excluded)
   const amount =
     median ??
     medianOf(

@@ -1,8 +1,9 @@
 import { type ConfigIssue, checkUrl, compilePath, Fault, splitPair } from '../kit'
 import { exchanges } from '../kit/exchanges'
+import { checkUnusedOutliers } from '../kit/sources/check-outliers'
 import { minimumOf } from '../kit/sources/compare'
 import { defaultMinSources } from '../kit/sources/limits'
-import type { PriceOracleConfig } from './config'
+import { isPositivePrice, minMarketsOf, type PriceOracleConfig } from './config'
 import { findObsoleteSymbol, sharedUpstreams } from './known-problems'
 import { type Leg, legsOf, type MarketContext, measureOf, quotesInStablecoin, ratesOf, supportsMeasure } from './sources'
 
@@ -12,6 +13,7 @@ export function checkSources(config: PriceOracleConfig, marketContext: MarketCon
   return [
     ...legs.flatMap((leg) => [...checkCount(config, leg), ...checkListed(config, leg), ...checkQuotes(config, leg, marketContext)]),
     ...(marketContext.version >= 5 ? checkSpare(config, legs) : []),
+    ...checkUnusedOutliers(config, marketContext.version >= 6 && isPositivePrice(config)),
     ...checkMeasure(config),
     ...checkSharedUpstreams(legs),
     ...checkSymbols(config),
@@ -24,25 +26,25 @@ const nameOf = ({ base, quote }: Leg): string => `${base}/${quote}`
 
 function checkCount(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {
   const found = leg.sources.length
-  if (found >= config.minSources) return []
+  if (found >= minMarketsOf(config)) return []
   const of = config.via === undefined ? '' : ` for ${nameOf(leg)}`
   return [
     {
       code: 'too_few_sources',
       path: 'minSources',
-      message: `${config.minSources} sources must respond${of}, but only ${found} can be used. Add markets, or lower “Min sources”.`,
+      message: `${minMarketsOf(config)} sources must respond${of}, but only ${found} can be used. Add markets, or lower “Min sources”.`,
       ...(found > 0 ? { fix: { title: `Require ${found}`, path: 'minSources', value: found } } : {}),
     },
   ]
 }
 
 function checkSpare(config: PriceOracleConfig, legs: readonly Leg[]): ConfigIssue[] {
-  const { minSources } = config
+  const minSources = minMarketsOf(config)
   const needsAll = ({ sources }: Leg) =>
     sources.length === minSources &&
     !minimumOf(
       sources.map((source) => ({ source })),
-      config,
+      { minSources, sharesVotes: true },
     ).countsProviders
   const value = defaultMinSources(minSources)
   if (value === minSources || !legs.some(needsAll)) return []

@@ -1,7 +1,8 @@
 import * as z from 'zod'
-import { currencySetting, decimalSetting, durationSetting, MEDIAN_CONVENTIONS, pairSetting } from '../kit'
+import { currencySetting, decimalSetting, durationSetting, MEDIAN_CONVENTIONS, pairSetting, readDecimal } from '../kit'
 import { EXCHANGE_IDS, exchanges, FIRST_EXCHANGE_IDS, MEASURES } from '../kit/exchanges'
-import { spreadLimitSetting } from '../kit/sources/spread-limit'
+import { MAX_DEFAULT_MIN_PRICES } from '../kit/sources/limits'
+import { fixedSpreadLimitSetting, spreadLimitSetting } from '../kit/sources/spread-limit'
 import { httpUrl } from '../kit/standards/url/http-url'
 import { dateOrderSetting } from '../kit/time/date-order'
 
@@ -150,18 +151,53 @@ const comparedConfig = () => {
   const guarded = guardedConfig()
   const { convertTether } = guarded.shape
   const description = 'Multiplies prices in USDT or USDC by that stablecoin’s median price on several dollar markets.'
-  return guarded.extend({ convertTether: convertTether.meta({ ...convertTether.meta(), description }), spreadLimit: spreadLimitSetting() })
+  return guarded.extend({
+    convertTether: convertTether.meta({ ...convertTether.meta(), description }),
+    spreadLimit: fixedSpreadLimitSetting(),
+  })
 }
 
-/** Returns the settings of the price oracle at a version. */
-export const priceOracleConfigAt = (version: 1 | 2 | 3 | 5) =>
-  version === 5 ? comparedConfig() : version === 3 ? guardedConfig() : baseConfigAt(version)
+const priceRuleConfig = () => {
+  const compared = comparedConfig()
+  const { minSources, maxSpread, outliers } = compared.shape
+  return compared.extend({
+    minSources: minSources
+      .unwrap()
+      .optional()
+      .meta({
+        ...minSources.meta(),
+        placeholder: String(MAX_DEFAULT_MIN_PRICES),
+        description: 'How many markets must answer and agree. If it is empty, three that answer are enough.',
+      }),
+    maxSpread: maxSpread.meta({
+      ...maxSpread.meta(),
+      description: 'Prices this close to each other agree. Two markets must agree, and three or more that do not raise an alert.',
+    }),
+    spreadLimit: spreadLimitSetting(),
+    outliers: outliers.meta({
+      ...outliers.meta(),
+      description: 'Applies only with “Allow zero and negative prices”, or a max spread of 0.',
+    }),
+  })
+}
 
-type GuardedConfig = z.output<ReturnType<typeof comparedConfig>>
+const CONFIGS = { 1: () => baseConfigAt(1), 2: () => baseConfigAt(2), 3: guardedConfig, 5: comparedConfig, 6: priceRuleConfig }
+
+/** Returns the settings of the price oracle at a version. */
+export const priceOracleConfigAt = (version: keyof typeof CONFIGS) => CONFIGS[version]()
+
+type GuardedConfig = z.output<ReturnType<typeof priceRuleConfig>>
 type Guards = 'maxSpread' | 'allowNegative' | 'spreadLimit'
 
-/** The settings of the price oracle, with defaults applied. Versions 1 and 2 lack the guards, and only version 5 has a spread limit. */
+/** The settings of the price oracle, with defaults applied. Versions 1 and 2 lack the guards, and the spread limit came with version 5. */
 export type PriceOracleConfig = Omit<GuardedConfig, Guards> & Partial<Pick<GuardedConfig, Guards>>
+
+/** Returns how many markets a run needs. */
+export const minMarketsOf = ({ minSources }: PriceOracleConfig): number => minSources ?? MAX_DEFAULT_MIN_PRICES
+
+/** Whether the newest version compares these markets by the price rule. */
+export const isPositivePrice = ({ allowNegative, maxSpread = '0' }: PriceOracleConfig): boolean =>
+  !allowNegative && readDecimal(maxSpread).coefficient > 0n
 
 /** The settings of one of the user’s own sources. */
 export type CustomSource = z.output<typeof datedSource>

@@ -6,13 +6,13 @@ import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, aggregateRate, combine } from './aggregate-leg'
 import { checkSources } from './check'
-import { type PriceOracleConfig, priceOracleConfigAt } from './config'
+import { minMarketsOf, type PriceOracleConfig, priceOracleConfigAt } from './config'
 import { everySource, legsOf, type MarketContext, ratesOf } from './sources'
 
 /**
  * Defines one version of the brick. From version 2, a price names any stablecoin that was treated as dollars, and each market’s own symbols
  * and times are used. From version 3, a majority of the sources must agree, and frozen tickers and stale custom sources are left out.
- * Version 5 follows markets that are apart, and compares conversion rates.
+ * Version 5 follows markets that are apart, and compares conversion rates. Version 6 has the price rule of Sources.
  */
 export const definePriceOracle = (version: MarketContext['version']) => {
   const currentMarkets: MarketContext = { version, atMs: Number.POSITIVE_INFINITY }
@@ -59,7 +59,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         subject: splitPair(config.pair).base,
       }),
       endpoints: (config) => everySource(config, currentMarkets),
-      redundancy: ({ minSources }) => ({ minSources }),
+      redundancy: (config) => ({ minSources: minMarketsOf(config) }),
     },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)
@@ -139,9 +139,9 @@ async function fetchPrice({ config, host, nowMs, explain, note }: ExecuteContext
   for (const answer of [...rates, ...legResults].flatMap(({ answers }) => answers))
     note(noteKeyOf(answer.source), answer.ok ? answer.amount : answer.fault.code)
   const reporter = { explain, note, warn }
-  const usdRates = new Map(rates.map(({ rate, answers }) => [rate.coin, aggregateRate(config, rate, answers, reporter)]))
+  const usdRates = new Map(rates.map(({ rate, answers }) => [rate.coin, aggregateRate(config, rate, answers, reporter, marketContext)]))
   try {
-    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, reporter, !marketContext.isFirstRelease))
+    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, reporter, marketContext))
     const { amount, timeMs, sources } = combine(legs, config)
     const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
     return { price }

@@ -1,9 +1,10 @@
 import { type Exact, Fault, lowerMedian, readDecimal } from '../kit'
 import type { ExcludedAnswer, PricedAnswer } from '../kit/exchanges/ask'
 import { type Comparison, compareSources, type Minimum, STILL_RANKED } from '../kit/sources/compare'
+import { compareVotes } from '../kit/sources/compare-prices'
 import { DISAGREE_REMEDY, findMajority, findOutliers, sortByAmount } from '../kit/sources/majority'
-import type { PriceOracleConfig } from './config'
-import type { Leg } from './sources'
+import { isPositivePrice, type PriceOracleConfig } from './config'
+import { type Leg, type MarketContext, quotesInStablecoin } from './sources'
 
 const OUTLIER_REMEDY = 'Remove this source if it keeps deviating from the others.'
 const NOT_POSITIVE_REMEDY = 'If this price can be zero or negative, turn on “Allow zero and negative prices”. Otherwise check the sources.'
@@ -14,20 +15,21 @@ const NOT_POSITIVE_REMEDY = 'If this price can be zero or negative, turn on “A
  * @throws {Fault} `sources_disagree`.
  */
 export function findDissenters(
-  { base, quote }: Leg,
+  leg: Leg,
   priced: readonly PricedAnswer[],
   config: PriceOracleConfig,
   minimum: Minimum,
-): { dropped: ExcludedAnswer[]; median?: Exact | undefined; apart?: string | undefined } {
-  const { maxSpread, spreadLimit, allowNegative = false } = config
+  version: MarketContext['version'],
+): { dropped: ExcludedAnswer[]; counted?: readonly PricedAnswer[] | undefined; median?: Exact | undefined; apart?: string | undefined } {
+  const { maxSpread, allowNegative = false } = config
   const excludeOutlier = excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)
-  const far = findOutliers(priced, config.outliers)
-  if (maxSpread === undefined) return { dropped: far.map(excludeOutlier) }
-  const subject = `The sources of ${base}/${quote}`
-  const { majority, outliers, dissenters, median, ranked, apart }: Comparison<PricedAnswer> =
-    spreadLimit === undefined
-      ? { ...findMajority(priced, far, { maxSpread }, subject), median: undefined }
-      : compareSources(priced, { ...config, maxSpread, spreadLimit, minimum }, subject)
+  if (maxSpread === undefined) return { dropped: findOutliers(priced, config.outliers).map(excludeOutlier) }
+  const { majority, counted, outliers, dissenters, median, ranked, apart } = compare(
+    leg,
+    priced,
+    { ...config, maxSpread, minimum },
+    version,
+  )
   const nonPositive = allowNegative ? [] : majority.filter(({ amount }) => readDecimal(amount).coefficient <= 0n)
   const deviates = `is not within ${maxSpread}\u00a0% of the majority’s prices`
   const dropped = [
@@ -35,7 +37,24 @@ export function findDissenters(
     ...outliers.map(excludeOutlier),
     ...dissenters.map((one) => excluding(deviates + (ranked?.includes(one) ? STILL_RANKED : ''), DISAGREE_REMEDY)(one)),
   ]
-  return { dropped, median: nonPositive.length > 0 ? undefined : median, apart }
+  return nonPositive.length > 0 ? { dropped, apart } : { dropped, counted, median, apart }
+}
+
+function compare(
+  leg: Leg,
+  priced: readonly PricedAnswer[],
+  rules: PriceOracleConfig & { maxSpread: string; minimum: Minimum },
+  version: MarketContext['version'],
+): Comparison<PricedAnswer> {
+  const subject = `The sources of ${leg.base}/${leg.quote}`
+  const { spreadLimit } = rules
+  if (version >= 6) {
+    const stablecoinOf = ({ source }: PricedAnswer) => (!rules.convertTether && quotesInStablecoin(leg, source) ? source.quote : undefined)
+    const votes = priced.map((answer) => ({ ...answer, stablecoin: stablecoinOf(answer) }))
+    return compareVotes(votes, { ...rules, isPrice: isPositivePrice(rules) }, subject)
+  }
+  if (spreadLimit !== undefined) return compareSources(priced, { ...rules, spreadLimit }, subject)
+  return { ...findMajority(priced, findOutliers(priced, rules.outliers), rules, subject), median: undefined }
 }
 
 /** Returns the time of a median: the median of the answers’ times, but no later than the one or two answers that give its amount. */

@@ -16,7 +16,7 @@ export interface Leg {
 
 /** The brick version and the time, in Unix ms, for which markets are chosen. */
 export interface MarketContext {
-  version: 1 | 2 | 3 | 5
+  version: 1 | 2 | 3 | 5 | 6
   atMs: number
   /** Set to replay the first release, which lacked two symbols, and blamed a missing USDT rate on the market that needed it. */
   isFirstRelease?: boolean

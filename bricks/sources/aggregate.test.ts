@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { Fault, writeDecimal } from '../kit'
+import { voterOf } from '../kit/sources/entry-traits'
 import brick from '.'
 import { aggregate } from './aggregate'
 import { poolEntry, rateEntry, urlEntry } from './entries.fixture'
-import { voterOf } from './read-source'
 
 const fault = (code) => new Fault(code, `${code}.`, { remedy: 'Wait.' })
 const url = (amount, more = {}, settings = {}) => [(at) => urlEntry(`s${at}`, settings), { amount, ...more }]

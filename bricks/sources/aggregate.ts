@@ -1,15 +1,16 @@
 import { compareDecimals, type Exact, Fault, lowerMedian, medianOf, readDecimal } from '../kit'
 import { refuseOutside } from '../kit/sources/check-guards'
-import { type Comparison, countProviders, type Minimum, minimumOf, STILL_RANKED, type Vote } from '../kit/sources/compare'
-import { attempt, isDistorted } from '../kit/sources/compare-averages'
-import { isMixed, isRateEntry, isUrlEntry, minSourcesOf, RATE_GROUP } from '../kit/sources/entry-traits'
+import { attempt, type Comparison, countProviders, type Minimum, STILL_RANKED, type Vote } from '../kit/sources/compare'
+import { followsPriceRule, isMixed, isRateEntry, isUrlEntry, minimumOfList, RATE_GROUP, versionOf } from '../kit/sources/entry-traits'
 import { DISAGREE_REMEDY, describeSpread, findMajority, findOutliers, type Quote, tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { asWarning } from '../kit/warning'
 import type { SourcesContext } from './read-price'
 import type { Answer, PricedAnswer } from './read-source'
-import { compareWithWeakPools } from './weak-pools'
+import { compareWithThinPools } from './thin-pools'
+import { isDistorted } from './v2/compare-averages'
+import { compareWithWeakPools } from './v2/weak-pools'
 
 type Reporter = Pick<SourcesContext, 'config' | 'explain' | 'note'>
 
@@ -42,7 +43,7 @@ export function aggregate(answers: readonly Answer[], reporter: Reporter): Aggre
 
 function aggregateGroup(given: readonly Answer[], { config, explain, note }: Reporter, group?: string): Aggregate | null {
   const answers = applyProposedRanges(given)
-  const minimum = minimumOf(answers, { ...config, minSources: minSourcesOf(config) })
+  const minimum = minimumOfList(config)
   const noteOn = ({ title }: Quote['source'], text: string) => note(noteKeyOf({ id: title, group }), text)
   const excluded: { title: string; fault: Fault }[] = []
   const exclude = (source: Quote['source'], fault: Fault) => {
@@ -59,7 +60,7 @@ function aggregateGroup(given: readonly Answer[], { config, explain, note }: Rep
   if (minimum.count(open) < minimum.needed) return null
 
   const quotes = answers.filter((answer) => answer.state === 'ok')
-  const { median, majority, outliers, dissenters, ranked, apart } = compare(quotes, config, minimum)
+  const { median, majority, counted = majority, outliers, dissenters, ranked, apart } = compare(quotes, config, minimum)
   const deviates = (message: string) => new Fault('source_deviates', message, { remedy: DISAGREE_REMEDY, retry: true })
   for (const { source, amount } of outliers.filter(({ weakness }) => !weakness))
     exclude(source, deviates(`${amount} is more than ${config.outliers} median deviations from the others.`))
@@ -67,8 +68,8 @@ function aggregateGroup(given: readonly Answer[], { config, explain, note }: Rep
     const message = `${quote.amount} is not within ${describeSpread(config)} of the other sources.`
     exclude(quote.source, deviates(ranked?.includes(quote) ? message.replace(/\.$/, `${STILL_RANKED}.`) : message))
   }
-  if (!median || minimum.count(majority) < minimum.needed)
-    throw (answers.length === 1 && excluded[0]?.fault) || tooFewFault(majority, minimum, excluded)
+  if (!median || minimum.count(counted) < minimum.needed)
+    throw (answers.length === 1 && excluded[0]?.fault) || tooFewFault(counted, minimum, excluded)
   for (const { source, limited, weakness } of majority) {
     if (limited) explain(asWarning(`${source.title}: ${limited.message}`))
     if (weakness) explain(asWarning(`${source.title} counts, because too few other sources give a value. ${weakness.message}`))
@@ -110,6 +111,7 @@ function tooFewFault(
 
 function compare(quotes: readonly PricedAnswer[], config: SourcesConfig, minimum: Minimum): Comparison<PricedAnswer> {
   const { spreadLimit } = config
+  if (versionOf(config) === 3) return compareWithThinPools(quotes, { ...config, isPrice: followsPriceRule(config), minimum })
   if (spreadLimit !== undefined) return compareWithWeakPools(quotes, { ...config, spreadLimit, minimum })
   const found = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
   const amounts = found.majority.map(({ amount }) => readDecimal(amount))

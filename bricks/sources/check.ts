@@ -3,12 +3,12 @@ import { checkAccess } from '../kit/access/check-access'
 import { findContradiction } from '../kit/confirmed/describe'
 import { checkJoinedDigits } from '../kit/confirmed/joined-digits'
 import { checkCount, checkSettings } from '../kit/fetch/check'
-import { accountOf, isChainEntry, isUrlEntry, mainEntriesOf } from '../kit/sources/entry-traits'
-import { defaultMinSources } from '../kit/sources/limits'
+import { checkUnusedOutliers } from '../kit/sources/check-outliers'
+import { accountOf, followsPriceRule, isChainEntry, isUrlEntry, mainEntriesOf, minSourcesOf, versionOf } from '../kit/sources/entry-traits'
 import type { ListedSource, SourceEntry, SourcesConfig } from '../kit/sources/schema'
 import { checkPair, checkPriceEntry, checkQuoteUnit } from './check-prices'
 import { checkHours, checkOverlap } from './hours'
-import { fetchSettingsOf, isVersion1 } from './read-source'
+import { fetchSettingsOf } from './read-source'
 
 /** Reports invalid sources, sources that cannot be compared, and a minimum that is impossible or unsafe. */
 export function checkSources(config: SourcesConfig): ConfigIssue[] {
@@ -19,13 +19,19 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
     const own = isUrlEntry(source)
       ? [...checkRequest(source), ...checkReader(source), ...checkHours(source), ...checkQuoteUnit(source, config)]
       : checkPriceEntry(source, config, earlier)
-    const ofVersion = isUrlEntry(source) && isVersion1(config) ? checkJoinedDigits(source.confirmed) : []
+    const ofVersion = isUrlEntry(source) && versionOf(config) === 1 ? checkJoinedDigits(source.confirmed) : []
     return [...own, ...ofVersion, ...checkAgainst(source, earlier)].map((issue) => ({
       ...within(`sources.${index}`, withOwnSecretName(issue, index)),
       message: issue.message.startsWith(`${source.name} `) ? issue.message : `${source.name}: ${issue.message}`,
     }))
   })
-  return [...issues, ...checkPair(config), ...checkMinimum(config), ...checkOverlap(config)]
+  return [
+    ...issues,
+    ...checkPair(config),
+    ...checkMinimum(config),
+    ...checkOverlap(config),
+    ...checkUnusedOutliers(config, followsPriceRule(config)),
+  ]
 }
 
 /** Suggests another name for each source’s secret, so that storing one key does not collide with another. */
@@ -99,9 +105,10 @@ function checkAgainst(source: SourceEntry, earlier: readonly SourceEntry[]): Con
   return issues
 }
 
-function checkMinimum({ minSources, sources }: SourcesConfig): ConfigIssue[] {
+function checkMinimum(config: SourcesConfig): ConfigIssue[] {
+  const { minSources, sources } = config
   const { length } = mainEntriesOf(sources)
-  const value = defaultMinSources(length)
+  const value = minSourcesOf({ ...config, minSources: undefined })
   const base = { path: 'minSources', fix: { title: `Require ${value}`, path: 'minSources', value } }
   if (minSources !== undefined && minSources > length)
     return [{ ...base, code: 'too_few_sources', message: `${minSources} sources must answer, but the list has ${length}.` }]

@@ -13,9 +13,10 @@ import {
   otherQuotesOf,
   providerOfEntry,
   quotePortOf,
+  voterOf,
 } from '../kit/sources/entry-traits'
 import { describeSpread } from '../kit/sources/majority'
-import { type SourcesConfig, sourcesConfig, sourcesConfigV1 } from '../kit/sources/schema'
+import { type SourcesConfig, sourcesConfig, sourcesConfigV1, sourcesConfigV2 } from '../kit/sources/schema'
 import { asWarning, splitReason } from '../kit/warning'
 import { aggregate } from './aggregate'
 import { checkSources, unitOf } from './check'
@@ -23,12 +24,14 @@ import { PRICE_CODES } from './check-prices'
 import { availabilityOf, HOURS_CODES } from './hours'
 import { endpointsOf, limitsOf, permissionsOf } from './reach'
 import { readEntries } from './read-price'
-import { voterOf } from './read-source'
 
-const NEEDS: Record<1 | 2, Extract<Need, 'http' | 'chain'>[]> = { 1: ['http'], 2: ['http', 'chain'] }
+type Version = 1 | 2 | 3
 
-/** Defines one version of the brick. The versions differ by their settings: see `sourcesConfigV1`. */
-export const defineSources = (version: 1 | 2) =>
+const NEEDS: Record<Version, Extract<Need, 'http' | 'chain'>[]> = { 1: ['http'], 2: ['http', 'chain'], 3: ['http', 'chain'] }
+const CONFIGS = { 1: sourcesConfigV1, 2: sourcesConfigV2, 3: () => sourcesConfig }
+
+/** Defines one version of the brick. The versions differ by their settings: see `versionOf`. */
+export const defineSources = (version: Version) =>
   defineBrick({
     id: 'sources',
     version,
@@ -51,7 +54,7 @@ export const defineSources = (version: 1 | 2) =>
     ],
     icon: 'layers',
     needs: NEEDS[version],
-    config: version === 1 ? sourcesConfigV1() : sourcesConfig,
+    config: CONFIGS[version](),
     inputs: quoteInputs,
     outputs({ config }: { config: SourcesConfig }) {
       if (config.pair) return { value: `price(${config.pair})` }
@@ -97,13 +100,18 @@ export const defineSources = (version: 1 | 2) =>
       },
       source_deviates: {
         title: 'A source is far from the others',
-        cause: 'The source’s value is outside “Max spread” or “Outlier threshold”, so it does not count towards “Min sources”.',
+        cause: 'The source’s value is outside “Max spread” or “Outlier threshold”, so it does not agree with the others.',
         remedy: 'Check that it reads the same thing in the same unit as the others. Correct or remove it if it does not.',
       },
       sources_apart: {
         title: 'The sources are far apart',
         cause: 'The values are outside “Max spread” but within “Spread limit”, as in a crash or depeg. Their median is still used.',
         remedy: 'Compare the value with the markets. Correct a source that is wrong, or raise “Max spread” if the difference is normal.',
+      },
+      outliers_unused: {
+        title: '“Outlier threshold” has no effect',
+        cause: 'A price is the median of all its votes. Leaving a right one out would let one wrong source move it.',
+        remedy: 'Clear the setting. A source that is outside “Max spread” still raises an alert.',
       },
       source_units_differ: {
         title: 'The sources have different units',

@@ -4,10 +4,9 @@ import { warnOfUndatedHolidays } from '../kit/hours/describe'
 import { tryOpeningHours } from '../kit/hours/parse'
 import { ALWAYS_OPEN, hoursIn, nextOpening } from '../kit/hours/schedule'
 import { standardHours } from '../kit/hours/standard-hours'
-import { minimumOf } from '../kit/sources/compare'
-import { isUrlEntry, mainEntriesOf, minSourcesOf } from '../kit/sources/entry-traits'
+import { isUrlEntry, mainEntriesOf, minimumOfList, minSourcesOf, providerOfEntry } from '../kit/sources/entry-traits'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
-import { awaitsDayOf, voterOf } from './read-source'
+import { awaitsDayOf } from './read-source'
 
 /** How long health lets a source without a max age wait for its first value after an opening. */
 const DEFAULT_WARM_UP_MS = 3_600_000
@@ -28,10 +27,9 @@ export function availabilityOf(config: SourcesConfig): Availability | undefined 
     isUrlEntry(entry) && entry.guards.openingHours ? tryOpeningHours(entry.guards.openingHours) : ALWAYS_OPEN,
   )
   const valid = all.map((hours) => (hours instanceof Fault ? ALWAYS_OPEN : hours))
-  const voters = sources.map(voterOf)
-  const providers = voters.map(({ source }) => source.provider)
+  const providers = sources.map(providerOfEntry)
   const byProvider = [...new Set(providers)].map((provider) => ({ min: 1, of: valid.filter((_, at) => providers[at] === provider) }))
-  const { needed, countsProviders } = minimumOf(voters, { ...config, minSources: minSourcesOf(config) })
+  const { needed, countsProviders } = minimumOfList(config)
   return {
     schedule: { min: needed, of: countsProviders ? byProvider : valid },
     warmUpMs: Math.max(0, ...timed.map(({ guards }) => guards.maxAgeMs ?? DEFAULT_WARM_UP_MS)),

@@ -8,11 +8,11 @@ import { readRate } from '../kit/onchain/rate'
 import type { ContractReading } from '../kit/onchain/reading'
 import { openRecentBlock } from '../kit/onchain/recent-block'
 import { readPool } from '../kit/onchain/v3-pool'
-import { isChainEntry, isUrlEntry, marketSourceOf, quoteOfEntry, quotePortOf } from '../kit/sources/entry-traits'
+import { isChainEntry, isUrlEntry, marketSourceOf, quoteOfEntry, quotePortOf, voterOf } from '../kit/sources/entry-traits'
 import type { CurveEntry, MarketEntry, PoolEntry, PriceEntry } from '../kit/sources/price-entries'
 import type { SourceEntry, SourcesConfig } from '../kit/sources/schema'
 import { asWarning } from '../kit/warning'
-import { type Answer, readSource, voterOf } from './read-source'
+import { type Answer, readSource } from './read-source'
 
 export type SourcesContext = ExecuteContext<SourcesConfig, 'http' | 'chain'>
 type Reading = ContractReading & { timeMs: number }

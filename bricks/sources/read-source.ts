@@ -12,7 +12,7 @@ import { announcedWaitOf, isAnnounced } from '../kit/sources/announced'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
 import type { Vote } from '../kit/sources/compare'
-import { providerOfEntry } from '../kit/sources/entry-traits'
+import { versionOf, voterOf } from '../kit/sources/entry-traits'
 import type { ListedSource, SourceEntry, SourcesConfig } from '../kit/sources/schema'
 import { bindTzdata } from '../kit/standards/time-zones'
 import { readTimestamp, type Timestamp } from '../kit/time/timestamp'
@@ -41,14 +41,8 @@ export type PricedAnswer = Extract<Answer, { state: 'ok' }>
 /** Returns the settings with which HTTP fetch would request a source. */
 export const fetchSettingsOf = ({ request, format }: ListedSource) => ({ ...request, expect: format === 'json' ? 'json' : 'text' }) as const
 
-/** Returns how a comparison identifies a source. */
-export const voterOf = (entry: SourceEntry) => ({ source: { title: entry.name, provider: providerOfEntry(entry) } })
-
-/** Whether settings are those of version 1, which has no spread limit. */
-export const isVersion1 = ({ spreadLimit }: SourcesConfig): boolean => spreadLimit === undefined
-
 /** Returns for how long a source may wait for the day of its value. Version 1 uses such a value at once. */
-export const awaitsDayOf = (listed: ListedSource, config: SourcesConfig): number => (isVersion1(config) ? 0 : announcedWaitOf(listed))
+export const awaitsDayOf = (listed: ListedSource, config: SourcesConfig): number => (versionOf(config) === 1 ? 0 : announcedWaitOf(listed))
 
 /** Requests, reads and checks one source. A failure is returned instead of thrown, so that it cannot stop the other sources. */
 export async function readSource(listed: ListedSource, { host, nowMs, config }: ExecuteContext<SourcesConfig, 'http'>): Promise<Answer> {
@@ -71,7 +65,7 @@ export async function readSource(listed: ListedSource, { host, nowMs, config }: 
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)
-    const { value, time, notes } = read(openConfirmed(text, format, confirmed, { joinsDigits: isVersion1(config) }))
+    const { value, time, notes } = read(openConfirmed(text, format, confirmed, { joinsDigits: versionOf(config) === 1 }))
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)

@@ -1,14 +1,14 @@
 import { JOINS_DIGITS, readsPageNumber } from '../kit/confirmed/describe'
 import { announcedWaitOf } from '../kit/sources/announced'
 import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
-import { isUrlEntry } from '../kit/sources/entry-traits'
+import { isUrlEntry, voterOf } from '../kit/sources/entry-traits'
 import { loosenRanges } from '../kit/sources/loosen-ranges'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { defineSources } from './definition'
-import { voterOf } from './read-source'
+import { upgrade } from './v2'
 
 /** Version 1 applies every range before it compares the sources, has no spread limit, and gives each URL a vote. */
-export default { ...defineSources(1), replaced: { differs, ask } }
+export default { ...defineSources(1), replaced: { differs, ask, upgrade } }
 
 const ONE_PROVIDER = {
   question: 'Should a Jump limit hold such a value until you release it?',
@@ -28,7 +28,7 @@ const hasRange = (sources: SourcesConfig['sources']): boolean =>
 function ask({ sources }: SourcesConfig, settings: Readonly<Record<string, unknown>>) {
   if (!hasRange(sources)) return undefined
   const texts = countProviders(sources.map(voterOf)) < 2 ? ONE_PROVIDER : SEVERAL_PROVIDERS
-  return { ...texts, settings: loosenRanges(settings) }
+  return { ...texts, settings: upgrade(loosenRanges(settings)) }
 }
 
 function differs({ sources, maxSpread }: SourcesConfig): string | undefined {

@@ -1,7 +1,6 @@
 import { writeDecimal } from '../numbers/decimal'
 import { toSignificant } from '../numbers/significant'
-import { minimumOf } from '../sources/compare'
-import { isMixed, isPoolEntry, isRateEntry, mainEntriesOf, minSourcesOf, otherQuotesOf, providerOfEntry } from '../sources/entry-traits'
+import { isMixed, isPoolEntry, isRateEntry, mainEntriesOf, minimumOfList, otherQuotesOf, providerOfEntry } from '../sources/entry-traits'
 import { describeSpread } from '../sources/majority'
 import type { CurveEntry, PoolEntry, RateEntry } from '../sources/price-entries'
 import type { SourceEntry, SourcesConfig } from '../sources/schema'
@@ -23,11 +22,7 @@ export function swapPercentOf(pool: Pool): number {
 /** An exponential average has followed 95 % of a move after three time constants. */
 const lagOf = (pool: Pool): number => (pool.kind === 'pool' ? pool.windowMs : 3 * pool.averageMs)
 
-const votersOf = (entries: readonly SourceEntry[]) =>
-  entries.map((entry) => ({ source: { title: entry.name, provider: providerOfEntry(entry) } }))
-
-const neededOf = (config: SourcesConfig): number =>
-  minimumOf(votersOf(mainEntriesOf(config.sources)), { ...config, minSources: minSourcesOf(config) }).needed
+const neededOf = (config: SourcesConfig): number => minimumOfList(config).needed
 
 /** Returns how long the value takes to follow a move, if averages can decide it. */
 export function averagingLagOf(config: SourcesConfig): number | undefined {

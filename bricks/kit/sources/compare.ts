@@ -21,8 +21,10 @@ export interface ComparisonRules extends Spread {
 export interface Comparison<Each> {
   /** Undefined if there are no quotes. */
   median: Exact | undefined
-  /** The quotes that support the median, and count towards the minimum. */
+  /** The quotes that support the median. */
   majority: Each[]
+  /** The quotes that count towards the minimum, if they are not just the majority. */
+  counted?: readonly Each[]
   outliers: readonly Each[]
   dissenters: Each[]
   /** The quotes of which `median` is the median. They can include dissenters. */
@@ -43,16 +45,15 @@ export interface Minimum {
 
 /**
  * Applies “Min sources” to a list of sources. If some but not all share a provider, providers are counted, so that one of them
- * can neither reach the minimum alone nor be needed for it. Versions without a spread limit always count sources.
+ * can neither reach the minimum alone nor be needed for it. The first versions always count sources.
  */
 export function minimumOf(
   requested: readonly Pick<Vote, 'source'>[],
-  { minSources, spreadLimit }: { minSources: number; spreadLimit?: string | undefined },
+  { minSources, sharesVotes }: { minSources: number; sharesVotes: boolean },
 ): Minimum {
   const providers = countProviders(requested)
   const extra = requested.length - providers
-  if (spreadLimit === undefined || providers === 1 || extra === 0)
-    return { needed: minSources, countsProviders: false, count: ({ length }) => length }
+  if (!sharesVotes || providers === 1 || extra === 0) return { needed: minSources, countsProviders: false, count: ({ length }) => length }
   const needed = Math.min(minSources, Math.max(defaultMinSources(providers), minSources - extra))
   return { needed, countsProviders: true, count: countProviders }
 }
@@ -99,9 +100,16 @@ export function compareSources<Each extends Vote>(quotes: readonly Each[], rules
   const shared = countProviders(quotes) > 1 && countProviders(quotes) < quotes.length ? ' The sources of one provider count as one.' : ''
   const message = `${subject} disagree: ${amounts}. No majority is within ${describeSpread(mayBeApart ? limit : rules)} of each other.`
   throw new Fault('sources_disagree', message + shared, {
-    remedy: `Correct the source that is wrong, or add one from another provider. If all are right, raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”.`,
+    remedy: `Correct the source that is wrong, or add one from another provider. If all are right, ${widerSetting(sorted, mayBeApart)}.`,
     retry: true,
   })
+}
+
+/** No percentage spans values that reach zero. */
+function widerSetting(sorted: readonly Vote[], mayBeApart: boolean): string {
+  const signs = sorted.map(({ amount }) => readDecimal(amount).coefficient)
+  if (signs.some((each) => each <= 0n) && signs.some((each) => each >= 0n)) return 'set “Absolute spread”, which is for values near zero'
+  return `raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”`
 }
 
 /** Returns the wider of the two spreads. A max spread of 0 asks for equal values, such as a score, so the limit does not widen it. */
@@ -133,7 +141,7 @@ export function weigh(all: readonly Vote[]) {
 }
 
 /** Returns the heaviest majority that is within the spread, or no quotes. Ties go to the narrowest. */
-function findCluster<Each extends Vote>(sorted: readonly Each[], spread: Spread, { isMajority, weightOf }: Ballot): Each[] {
+export function findCluster<Each extends Vote>(sorted: readonly Each[], spread: Spread, { isMajority, weightOf }: Ballot): Each[] {
   const amounts = sorted.map(({ amount }) => readDecimal(amount))
   const clusters = amounts.flatMap((low, from) => {
     const to = amounts.findLastIndex((high) => isWithinSpread(low, high, spread))
@@ -147,7 +155,7 @@ function findCluster<Each extends Vote>(sorted: readonly Each[], spread: Spread,
  * Whether each half agrees within itself and contradicts the other. The median would then be a value that no source gives. Markets that are
  * merely spread out differ from that: the gap between their halves is no wider than both halves together.
  */
-function isEvenSplit(sorted: readonly Vote[], spread: Spread, { isHalf }: Ballot): boolean {
+export function isEvenSplit(sorted: readonly Vote[], spread: Spread, { isHalf }: Ballot): boolean {
   const at = sorted.findIndex((_, index) => isHalf(sorted.slice(0, index)))
   const amounts = sorted.map(({ amount }) => readDecimal(amount))
   const [lowest, below, above, highest] = [amounts[0], amounts[at - 1], amounts[at], amounts.at(-1)]
@@ -159,3 +167,13 @@ function isEvenSplit(sorted: readonly Vote[], spread: Spread, { isHalf }: Ballot
 }
 
 const without = <Each>(all: readonly Each[], some: readonly Each[]): Each[] => all.filter((each) => !some.includes(each))
+
+/** Returns a comparison, or the fault for sources that disagree. */
+export function attempt<Result>(compare: () => Result): Result | Fault {
+  try {
+    return compare()
+  } catch (error) {
+    if (error instanceof Fault) return error
+    throw error
+  }
+}

@@ -1,7 +1,9 @@
 import { exchanges, marketOf } from '../exchanges'
 import { exchangeProvider, marketSource, type Source } from '../exchanges/market-source'
+import { readDecimal } from '../numbers/decimal'
 import { splitPair } from '../settings'
-import { defaultMinSources } from './limits'
+import { type Minimum, minimumOf, type Vote } from './compare'
+import { defaultMinSources, MAX_DEFAULT_MIN_PRICES } from './limits'
 import { noteKeyOf } from './note-key'
 import type { ChainEntry, CurveEntry, MarketEntry, PoolEntry } from './price-entries'
 import { providerOf } from './provider'
@@ -61,6 +63,34 @@ export const noteKeyOfEntry = (entry: SourceEntry, entries: readonly SourceEntry
 export const mainEntriesOf = (entries: readonly SourceEntry[]): readonly SourceEntry[] =>
   isMixed(entries) ? entries.filter((entry) => !isRateEntry(entry)) : entries
 
-/** Returns how many sources must answer and agree. */
-export const minSourcesOf = ({ minSources, sources }: Pick<SourcesConfig, 'minSources' | 'sources'>): number =>
-  minSources ?? defaultMinSources(mainEntriesOf(sources).length)
+/** Returns the version of Sources that parsed some settings. Each version has added a setting with a default. */
+export function versionOf({ isPrice, spreadLimit }: Pick<SourcesConfig, 'isPrice' | 'spreadLimit'>): 1 | 2 | 3 {
+  if (isPrice !== undefined) return 3
+  return spreadLimit === undefined ? 1 : 2
+}
+
+/** The settings that decide how a list is compared. */
+export type RuleSettings = Pick<SourcesConfig, 'sources' | 'pair' | 'isPrice' | 'minSources' | 'spreadLimit' | 'maxSpread'>
+
+/** Whether a list is compared by the price rule. Rates, and values that must be equal, are compared like other numbers. */
+export function followsPriceRule(config: RuleSettings): boolean {
+  const isPrice = versionOf(config) === 3 && (config.isPrice === true || config.pair !== undefined)
+  return isPrice && !config.sources.some(isRateEntry) && readDecimal(config.maxSpread).coefficient > 0n
+}
+
+/** Returns how many sources a run needs. */
+export function minSourcesOf(config: RuleSettings): number {
+  const majority = defaultMinSources(mainEntriesOf(config.sources).length)
+  return config.minSources ?? (followsPriceRule(config) ? Math.min(majority, MAX_DEFAULT_MIN_PRICES) : majority)
+}
+
+/** Returns how a comparison identifies a source. */
+export const voterOf = (entry: SourceEntry): Pick<Vote, 'source'> => ({ source: { title: entry.name, provider: providerOfEntry(entry) } })
+
+/** Applies “Min sources” to the entries that it counts. */
+export const minimumOfList = (config: RuleSettings): Minimum =>
+  minimumOf(mainEntriesOf(config.sources).map(voterOf), { minSources: minSourcesOf(config), sharesVotes: versionOf(config) > 1 })
+
+/** Returns the token in which a pool quotes, if that is used as dollars without a conversion. */
+export const stablecoinOf = (entry: SourceEntry): string | undefined =>
+  isPoolEntry(entry) && entry.quote === 'USD' && entry.quoteToken.symbol !== 'USD' ? entry.quoteToken.symbol : undefined

@@ -7,8 +7,14 @@ export const MAX_NAME_LENGTH = 64
 /** The default of “Max spread”, in percent. */
 export const DEFAULT_MAX_SPREAD = '5'
 
-/** The default of “Spread limit”, in percent. */
+/** The default of “Spread limit” for a number that is not a price, in percent. */
 export const DEFAULT_SPREAD_LIMIT = '25'
+
+/** The default of “Spread limit” for a price: a factor of three. In the crash of 10 October 2025, the two closest markets were up to twofold apart. */
+export const PRICE_SPREAD_LIMIT = '200'
+
+/** Unless the owner types a minimum, this many sources are enough for a price. */
+export const MAX_DEFAULT_MIN_PRICES = 3
 
 /** The default number of sources that must answer: more than half. */
 export const defaultMinSources = (count: number): number => Math.floor(count / 2) + 1

@@ -7,7 +7,7 @@ import { currencySetting, decimalSetting, durationSetting, pairSetting } from '.
 import { COMBINATIONS } from './combine-rows'
 import { DEFAULT_MAX_SPREAD, MAX_HOURS_LENGTH, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
 import { entryName, priceEntrySchemas } from './price-entries'
-import { spreadLimitSetting } from './spread-limit'
+import { fixedSpreadLimitSetting, spreadLimitSetting } from './spread-limit'
 
 /** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
 const request = checkedFetchConfig
@@ -69,17 +69,22 @@ export const sourcesConfig = z.object({
     description: 'Makes the value a price. Pools, rates, markets and feeds need it.',
   }),
   sources: listOf(sourceEntrySchema),
+  isPrice: z.boolean().default(false).meta({
+    title: 'Market price',
+    widget: 'toggle',
+    description: 'For a list without a pair: follows markets that are far apart in a crash. A list with a pair always does.',
+  }),
   minSources: z.int().min(1).max(MAX_SOURCES).optional().meta({
     title: 'Min sources',
     widget: 'number',
     placeholder: 'more than half',
-    description: 'How many sources must answer and agree.',
+    description: 'How many sources must answer and agree. If it is empty, three that answer are always enough for a price.',
   }),
   maxSpread: decimalSetting().default(DEFAULT_MAX_SPREAD).meta({
     title: 'Max spread',
     widget: 'number',
     unit: '%',
-    description: 'More than half of the values must be this close to each other. The others do not count towards “Min sources”.',
+    description: 'Values this close to each other agree. Two sources must agree, and three or more that do not raise an alert.',
   }),
   spreadLimit: spreadLimitSetting(),
   maxSpreadAbs: decimalSetting().default('0').meta({
@@ -92,7 +97,7 @@ export const sourcesConfig = z.object({
     title: 'Outlier threshold',
     widget: 'number',
     unit: '× MAD',
-    description: 'Excludes values that are more than this many median absolute deviations from the median. 3 is typical.',
+    description: 'Excludes values that are more than this many median absolute deviations from the median. 3 is typical. Prices ignore it.',
     advanced: true,
   }),
   rpcTimeoutMs: durationSetting(100, 30_000).optional().meta({
@@ -111,18 +116,37 @@ export const sourcesConfig = z.object({
   }),
 })
 
+/** Returns the settings of version 2. */
+export function sourcesConfigV2() {
+  const { minSources, maxSpread, outliers } = sourcesConfig.shape
+  return sourcesConfig.omit({ isPrice: true }).extend({
+    minSources: minSources.meta({ ...minSources.meta(), description: 'How many sources must answer and agree.' }),
+    maxSpread: maxSpread.meta({
+      ...maxSpread.meta(),
+      description: 'More than half of the values must be this close to each other. The others do not count towards “Min sources”.',
+    }),
+    spreadLimit: fixedSpreadLimitSetting(),
+    outliers: outliers.meta({
+      ...outliers.meta(),
+      description: 'Excludes values that are more than this many median absolute deviations from the median. 3 is typical.',
+    }),
+  })
+}
+
 /** Returns the settings of version 1. */
 export const sourcesConfigV1 = () =>
-  sourcesConfig.omit({ spreadLimit: true, pair: true, rpcTimeoutMs: true, lowerOfBoth: true }).extend({
-    sources: listOf(
-      listedSourceSchema
-        .omit({ kind: true, invert: true, quote: true })
-        .extend({ guards: guards.omit({ proposedRange: true, positive: true }).default({}) }),
-    ),
-  })
+  sourcesConfigV2()
+    .omit({ spreadLimit: true, pair: true, rpcTimeoutMs: true, lowerOfBoth: true })
+    .extend({
+      sources: listOf(
+        listedSourceSchema
+          .omit({ kind: true, invert: true, quote: true })
+          .extend({ guards: guards.omit({ proposedRange: true, positive: true }).default({}) }),
+      ),
+    })
 
 export type ListedSource = z.output<typeof listedSourceSchema>
 export type SourceEntry = z.output<typeof sourceEntrySchema>
 
-/** The settings of any version, with defaults applied. Version 1 has no spread limit. */
-export type SourcesConfig = Omit<z.output<typeof sourcesConfig>, 'spreadLimit'> & { spreadLimit?: string }
+/** The settings of any version, with defaults applied. */
+export type SourcesConfig = Omit<z.output<typeof sourcesConfig>, 'isPrice'> & { isPrice?: boolean }

@@ -1,7 +1,7 @@
 import { canonicalJson, compareDecimals, keysInFields, secretNames } from '../../../bricks/kit'
 import { rateLimitAt } from '../../../bricks/kit/onchain/rate'
-import { isUrlEntry, mainEntriesOf } from '../../../bricks/kit/sources/entry-traits'
-import { defaultMinSources } from '../../../bricks/kit/sources/limits'
+import { isUrlEntry } from '../../../bricks/kit/sources/entry-traits'
+import { minSourcesOfNode } from '../../../bricks/kit/sources/node-minimum'
 import type { PriceEntry } from '../../../bricks/kit/sources/price-entries'
 import { type ListedSource, type SourceEntry, sourceEntrySchema } from '../../../bricks/kit/sources/schema'
 import type { BundleStep } from '../../workflow/bundle/bundle'
@@ -43,8 +43,7 @@ const HARMLESS_IN_REQUEST = ['timeoutMs', 'retries', 'backoffMs', 'maxBytes', 'h
 /** Returns the entries of a Sources brick’s setting `sources`, or none for any other value. */
 export const entriesOf = (sources: unknown) => sourceEntrySchema.array().safeParse(sources).data ?? []
 export const urlEntriesOf = (sources: unknown): ListedSource[] => entriesOf(sources).filter(isUrlEntry)
-export const minSourcesOf = ({ config }: BundleStep): number =>
-  Number(config.minSources ?? defaultMinSources(mainEntriesOf(entriesOf(config.sources)).length))
+export const minSourcesOf = (step: BundleStep): number => minSourcesOfNode(step, entriesOf(step.config.sources))
 
 const NOT_A_READING = [
   'name',

@@ -1,5 +1,6 @@
-import { isMixed, minSourcesOf } from '../../../bricks/kit/sources/entry-traits'
+import { isMixed } from '../../../bricks/kit/sources/entry-traits'
 import { MAX_SOURCES } from '../../../bricks/kit/sources/limits'
+import { minSourcesOfNode } from '../../../bricks/kit/sources/node-minimum'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
 import { givesNumber, storeSource } from '../../workflow/source'
@@ -74,12 +75,12 @@ export async function joinSources(
 
 /** Returns how many entries a Sources brick has, and how many of them a run needs. */
 export function countSources(graph: Graph, id: string): { count: number; min: number; isMixed: boolean } {
-  const { config = {} } = graph.nodes.find((node) => node.id === id) ?? {}
+  const { config = {}, version = 1 } = graph.nodes.find((node) => node.id === id) ?? {}
   const sources = entriesIn(config).filter((entry) => entry !== undefined)
   return {
     count: sources.length,
     isMixed: isMixed(sources),
-    min: typeof config.minSources === 'number' ? config.minSources : minSourcesOf({ sources }),
+    min: minSourcesOfNode({ config, version }, sources),
   }
 }
 

@@ -31,7 +31,7 @@ export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undef
   let id = 'sources'
   for (let count = 2; usedIds.has(id); count++) id = `sources-${count}`
   const least = (axis: 'x' | 'y') => Math.min(...removed.map(({ position }) => position[axis]))
-  const node = { id, brick: 'sources', version: 2, config: markProposals(graph, fix), position: { x: least('x'), y: least('y') } }
+  const node = { id, brick: 'sources', version: 3, config: markProposals(graph, fix), position: { x: least('x'), y: least('y') } }
 
   const wires = graph.wires.map((wire) => (wire.from.node === fix.node ? { ...wire, from: { node: id, port: 'value' } } : wire))
   const groups = graph.meta.groups?.map((group) => (group.nodes.includes(fix.node) ? { ...group, nodes: [...group.nodes, id] } : group))

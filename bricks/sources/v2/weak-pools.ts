@@ -1,11 +1,11 @@
 // Liquidity leaves pools in a crash, and busy trading overwrites their history. Such a weak pool is cheap to manipulate, so it has no vote
 // while the other sources give a value. If they do not, leaving it out would freeze the feed when it matters most.
 
-import { Fault } from '../kit'
-import type { Comparison, ComparisonRules } from '../kit/sources/compare'
-import { attempt, compareAverages, supports } from '../kit/sources/compare-averages'
-import { isPoolEntry } from '../kit/sources/entry-traits'
-import type { PricedAnswer } from './read-source'
+import { Fault } from '../../kit'
+import { attempt, type Comparison, type ComparisonRules } from '../../kit/sources/compare'
+import { isPoolEntry } from '../../kit/sources/entry-traits'
+import type { PricedAnswer } from '../read-source'
+import { compareAverages, supports } from './compare-averages'
 
 const SUBJECT = 'The sources'
 

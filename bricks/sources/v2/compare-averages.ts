@@ -1,7 +1,7 @@
-import { absolute, add, compareDecimals, type Exact, Fault, medianOf, multiply, readDecimal, subtract } from '..'
-import { ONE, productOf, quotientOf } from '../numbers/significant'
-import { type Comparison, type ComparisonRules, compareSources, limitOf, type Vote, weigh } from './compare'
-import { isWithinSpread, type Spread } from './majority'
+import { absolute, add, compareDecimals, type Exact, Fault, medianOf, multiply, readDecimal, subtract } from '../../kit'
+import { ONE, productOf, quotientOf } from '../../kit/numbers/significant'
+import { attempt, type Comparison, type ComparisonRules, compareSources, limitOf, type Vote, weigh } from '../../kit/sources/compare'
+import { isWithinSpread, type Spread } from '../../kit/sources/majority'
 
 /** A vote that may be an average. `latest` is then the price that the average is heading for. */
 export interface AveragedVote extends Vote {
@@ -89,14 +89,4 @@ function findSupported<Each extends AveragedVote>(
       return { median, majority, outliers: [], dissenters: votes.filter((vote) => !majority.includes(vote)) }
   }
   return undefined
-}
-
-/** Returns a comparison, or the fault for sources that disagree. */
-export function attempt<Result>(compare: () => Result): Result | Fault {
-  try {
-    return compare()
-  } catch (error) {
-    if (error instanceof Fault) return error
-    throw error
-  }
 }
