@@ -50,7 +50,6 @@ test('a freeze asks to pause the market, and a move after it is too slow for Liq
 
 test.each([
   { kind: 'aave', maxAgeMs: HOUR_MS },
-  { kind: 'euler', maxAgeMs: 73 * HOUR_MS },
   { kind: 'compound', decimals: 18 },
 ])('%j is refused, because the protocol cannot be set up that way', (consumer) => {
   expect(consumerSchema.safeParse(consumer).success).toBe(false)
@@ -83,15 +82,15 @@ test('an age limit is rounded up', () => {
 })
 
 test('advice follows the owner’s age limit, and the rounds that the consumer reads', () => {
-  expect(describeOldValue({ kind: 'euler' })).toMatch(/at most 72\sh old/)
-  expect(describeOldValue({ kind: 'euler', maxAgeMs: 72 * HOUR_MS })).toMatch(/is 72\sh old/)
+  expect(describeOldValue({ kind: 'euler' })).toMatch(/is 72\sh old/)
+  expect(describeOldValue({ kind: 'euler', maxAgeMs: 96 * HOUR_MS })).toMatch(/is 96\sh old/)
   expect(describeMove({ kind: 'euler', maxAgeMs: 48 * HOUR_MS })).toContain('too long')
   expect(describeMove({ kind: 'morpho' })).toContain('uses the old value all that time')
   expect(listConsumerNotes({ kind: 'liquity-v1' })[2]).toContain('first 2 writes')
 })
 
 test.each([
-  [{ kind: 'euler', maxAgeMs: 72 * HOUR_MS }, true],
+  [{ kind: 'euler', maxAgeMs: 96 * HOUR_MS }, true],
   [{ kind: 'own', decimals: 0, readsHistory: true, maxAgeMs: 1 }, true],
   [{ kind: 'morpho', readsHistory: true }, false],
   [{ kind: 'morpho', decimals: 0 }, false],

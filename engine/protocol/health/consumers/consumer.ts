@@ -22,8 +22,6 @@ export const consumerSchema = z
     const { name, ageLimit } = CONSUMERS[kind]
     const addIssue = (field: string, message: string) => context.addIssue({ code: 'custom', path: [field], message })
     if (maxAgeMs && !ageLimit) addIssue('maxAgeMs', `${name} never checks a value’s age, so leave out the age limit.`)
-    if (maxAgeMs && ageLimit?.maxMs && maxAgeMs > ageLimit.maxMs)
-      addIssue('maxAgeMs', `${name} accepts an age limit of at most ${ageLimit.maxMs / 3_600_000} hours.`)
     if (kind !== 'own' && (decimals !== undefined || readsHistory))
       addIssue('kind', 'Decimals and history can be set only for your own contract.')
   })

@@ -16,7 +16,7 @@ export function ageLimitOf({ kind, maxAgeMs }: Consumer): { ms: number; text: st
   const { ageLimit } = CONSUMERS[kind]
   const ms = maxAgeMs ?? ageLimit?.defaultMs
   if (!ageLimit || ms === undefined) return undefined
-  return { ms, text: `${maxAgeMs === undefined && ms === ageLimit.maxMs ? 'at most ' : ''}${formatAgeLimit(ms)}`, result: ageLimit.result }
+  return { ms, text: formatAgeLimit(ms), result: ageLimit.result }
 }
 
 /** Says what a consumer does while its feed is not written. */

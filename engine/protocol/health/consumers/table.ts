@@ -9,7 +9,7 @@ interface ConsumerFacts {
   /** The decimals that it needs, and whether it refuses others or misreads them. Absent if it scales by the feed’s `decimals()`. */
   decimals?: { count: number; isChecked: boolean }
   /** Absent if it never checks a value’s age. `defaultMs` applies unless the owner names a limit, and `result` follows “it”. */
-  ageLimit?: { defaultMs?: number; maxMs?: number; result: string }
+  ageLimit?: { defaultMs?: number; result: string }
   /** How many of the newest rounds it reads. */
   rounds: number
   /** It calls `latestAnswer()`, which first-generation feeds lack. */
@@ -43,12 +43,13 @@ export const CONSUMERS: Readonly<Record<(typeof CONSUMER_KINDS)[number], Consume
     rounds: 1,
     whenStopped: 'Pause the market too, or it lends and liquidates at that price.',
   },
-  // ChainlinkOracle, whose maxStaleness is chosen when it is created.
+  // ChainlinkOracle, whose maxStaleness is at most 72 hours, and ChainlinkInfrequentOracle, which accepts any.
   euler: {
     name: 'Euler',
-    ageLimit: { defaultMs: 72 * HOUR_MS, maxMs: 72 * HOUR_MS, result: 'reverts, which also blocks liquidations' },
+    ageLimit: { defaultMs: 72 * HOUR_MS, result: 'reverts, which also blocks liquidations' },
     rounds: 1,
     whenStopped: 'Pause the market too, if it has a governor.',
+    caveat: 'Its age limit is chosen when its adapter is created. Unless you give that limit, 72 hours are assumed.',
   },
   // PriceFeed.
   'liquity-v1': {
