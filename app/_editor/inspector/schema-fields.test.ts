@@ -22,7 +22,7 @@ describe('a form made from a brick’s schema', () => {
     const oracle = bricks.find(({ id }) => id === 'price-oracle')
     const fields = new Map(oracle ? formFields(oracle).map((field) => [field.name, field]) : [])
     expect(fields.get('sources')?.schema.items?.enum).toContain('kraken')
-    expect(fields.get('minSources')?.schema).toMatchObject({ unit: 'markets', default: 3, type: 'integer' })
+    expect(fields.get('timeoutMs')?.schema).toMatchObject({ unit: 'ms', default: 2500, type: 'integer' })
     expect(fields.get('custom')?.schema.items?.properties).toHaveProperty('url')
     expect(fields.get('retries')?.schema.advanced).toBe(true)
   })

@@ -118,10 +118,13 @@ export const defaultOf = ({ schema }: FormField): Json | undefined => z.json().s
 export const isFieldRelevant = (brick: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean =>
   settingApplies(brick, { ...defaultsOf(brick), ...config }, name)
 
+/** An empty number field shows the value that then applies as its placeholder. */
+const hasRealDefault = (schema: FieldSchema): boolean =>
+  schema.exampleDefault === undefined && (schema.default !== undefined || (schema.widget === 'number' && schema.placeholder !== undefined))
+
 /** Whether only the first field needs an answer, because all others have real defaults. The guide then folds the others. */
 export const asksOnlyFirst = ([first, ...others]: readonly FormField[]): boolean =>
-  first?.schema.exampleDefault !== undefined &&
-  others.every(({ schema }) => schema.advanced || (schema.default !== undefined && schema.exampleDefault === undefined))
+  first?.schema.exampleDefault !== undefined && others.every(({ schema }) => schema.advanced || hasRealDefault(schema))
 
 /** The fields of an object schema. */
 export function fieldsOf(schema: FieldSchema): FormField[] {

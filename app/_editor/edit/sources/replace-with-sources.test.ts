@@ -166,7 +166,7 @@ test('only a range that its sample would propose again is marked as proposed', (
   const sample = JSON.stringify({ price: 80, time: Date.now() })
   const after = fixed({ ...before, meta: { ...before.meta, samples: { 'json-select': sample, 'json-select-2': sample } } })
   const guards = [{ proposedRange: range }, B.guards, { range }]
-  expect(after.nodes.at(-1)).toMatchObject({ version: 2, config: { sources: guards.map((guards) => ({ guards })) } })
+  expect(after.nodes.at(-1)).toMatchObject({ version: 3, config: { sources: guards.map((guards) => ({ guards })) } })
 })
 
 test('a request that another reader needs is kept', () => {
