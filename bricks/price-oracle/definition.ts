@@ -6,7 +6,7 @@ import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, aggregateRate, combine } from './aggregate-leg'
 import { checkSources } from './check'
-import { minMarketsOf, type PriceOracleConfig, priceOracleConfigAt } from './config'
+import { isPositivePrice, minMarketsOf, type PriceOracleConfig, priceOracleConfigAt } from './config'
 import { everySource, legsOf, type MarketContext, ratesOf } from './sources'
 
 /**
@@ -60,6 +60,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       }),
       endpoints: (config) => everySource(config, currentMarkets),
       redundancy: (config) => ({ minSources: minMarketsOf(config) }),
+      followsPriceRule: (config) => version >= 6 && isPositivePrice(config),
     },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)

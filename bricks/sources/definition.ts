@@ -6,6 +6,7 @@ import { refuseOutOfRange, refuseOutside } from '../kit/sources/check-guards'
 import { countProviders } from '../kit/sources/compare'
 import { describeEntry } from '../kit/sources/describe-entry'
 import {
+  followsPriceRule,
   isUrlEntry,
   mainEntriesOf,
   minSourcesOf,
@@ -72,6 +73,7 @@ export const defineSources = (version: Version) =>
       availability: availabilityOf,
       refuseAmount,
       redundancy: (config) => ({ minSources: minSourcesOf(config) }),
+      followsPriceRule,
       endpoints: endpointsOf,
       averagingLagMs: averagingLagOf,
       bounds: describeBounds,

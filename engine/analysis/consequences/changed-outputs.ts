@@ -2,6 +2,7 @@ import { canonicalJson, inputPorts } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { sourcesOf } from '../dry-run/sources-of'
 import type { ConsequenceText, NamedFeed, VersionConsequence } from './consequence'
+import { withImpliedLimits } from './implied-limits'
 import { GUARDS, isGuard, isGuardMoved, joinsSources, judgeEntries, judgeSetting, onlyFilters } from './known-changes'
 import { consequenceTexts as texts } from './texts'
 import {
@@ -115,7 +116,7 @@ function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): 
     if (carried && canonicalJson(carried[key] ?? null) === canonicalJson(now.config[key] ?? null)) return []
     const { isHarmful, risk } = isRepeatedMore ? ({ isHarmful: true, risk: 'rate' } as const) : judgeSetting(was, now, key)
     if (!isHarmful) return []
-    const cause = describeSetting(was, now, key)
+    const cause = describeSetting(withImpliedLimits(was), withImpliedLimits(now), key)
     if (risk) return [texts.guards.loosened(risk, cause)]
     if (now.kind !== 'settle') return [{ cause }]
     // A write’s content determines the bytes that its own receiver decodes, and not those of the steps after it.

@@ -5,6 +5,7 @@ import { minSourcesOfNode } from '../../../bricks/kit/sources/node-minimum'
 import type { PriceEntry } from '../../../bricks/kit/sources/price-entries'
 import { type ListedSource, type SourceEntry, sourceEntrySchema } from '../../../bricks/kit/sources/schema'
 import type { BundleStep } from '../../workflow/bundle/bundle'
+import { comparesPrices, withImpliedLimits } from './implied-limits'
 import { consequenceTexts } from './texts'
 import { brickOf, longestPauseOf } from './version'
 
@@ -20,6 +21,8 @@ const raised = (was: unknown, now: unknown) => limitOf(now, Infinity) > limitOf(
 const lowered = (was: unknown, now: unknown) => limitOf(now, -Infinity) < limitOf(was, -Infinity)
 const shortened: IsHarmful = (was, now) => raised(now, was)
 const enabled: IsHarmful = (_was, now) => now === true
+/** The price rule leaves out no outliers. */
+const keepsMoreOutliers: IsHarmful = (was, now, steps) => raised(was, now) && !comparesPrices(steps.was)
 const always: IsHarmful = () => true
 const itemsOf = (list: unknown): string[] => (Array.isArray(list) ? list.map((item) => canonicalJson(item)) : [])
 const lostItem: IsHarmful = (was, now) => itemsOf(was).some((item) => !itemsOf(now).includes(item))
@@ -205,18 +208,19 @@ export const BRICK_RULES: Readonly<Record<string, Rules>> = {
     minSources: [lowered, 'sources'],
     maxSpread: [raised, 'spread'],
     spreadLimit: [raised, 'spread'],
-    outliers: [raised, 'spread'],
+    outliers: [keepsMoreOutliers, 'spread'],
     allowNegative: [enabled, 'range'],
     demo: [enabled, 'demo'],
   },
   sources: {
     // The list is judged entry by entry, in `judgeEntries`.
     ...harmless('name', 'sources', 'rpcTimeoutMs'),
-    minSources: [(_was, _now, { was, now }) => minSourcesOf(now) < minSourcesOf(was), 'sources'],
+    isPrice: [(_was, _now, { was, now }) => comparesPrices(now) && !comparesPrices(was), 'spread'],
+    minSources: [lowered, 'sources'],
     maxSpread: [raised, 'spread'],
     spreadLimit: [raised, 'spread'],
     maxSpreadAbs: [raised, 'spread'],
-    outliers: [raised, 'spread'],
+    outliers: [keepsMoreOutliers, 'spread'],
   },
   // The quote reports both settings, because they determine the feed’s address.
   'feed-write': harmless('decimals', 'description'),
@@ -235,5 +239,5 @@ export const joinsSources = ({ brick }: BundleStep): boolean => brick === 'merge
 /** Judges the change of one setting. `risk` is undefined if nothing is known about its harm. */
 export function judgeSetting(was: BundleStep, now: BundleStep, key: string): { isHarmful: boolean; risk: Risk | undefined } {
   const [isHarmful, risk] = BRICK_RULES[now.brick]?.[key] ?? SHARED_RULES[key] ?? [always]
-  return { isHarmful: isHarmful(was.config[key], now.config[key], { was, now }), risk }
+  return { isHarmful: isHarmful(withImpliedLimits(was).config[key], withImpliedLimits(now).config[key], { was, now }), risk }
 }

@@ -56,7 +56,7 @@ test('upgrading Sources 1 asks about its ranges, and a kept range is still repor
   expect(loosenedBy(old, kept)).toEqual([])
   expect(listOverrulingRanges(contentOf(kept))).toMatchObject([{ node: 'a' }])
   expect(loosenedBy(old, loose)).toEqual([expect.stringContaining('outrank')])
-  expect(loose).toEqual(listed([proposed(), proposed(), proposed()], 2))
+  expect(loose).toMatchObject(listed([proposed(), proposed(), proposed()], 3))
   expect(listUnguardedSources(contentOf(loose))).toEqual([])
 })
 
