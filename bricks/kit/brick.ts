@@ -71,7 +71,7 @@ export interface VersionDifference<Config> {
   /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>, workflow?: VersionContext): Record<string, unknown>
   /**
-   * Returns a question if the upgrade could also loosen a guard or change a unit, which only the owner may decide. `keep` is the title of the plain upgrade,
+   * Returns a question or a recommendation if the upgrade could also loosen a guard or change a unit, which only the owner may decide. `keep` is the title of the plain upgrade,
    * and `loosen` that of the upgrade to `settings`.
    */
   ask?(

@@ -2,6 +2,9 @@ import { FIRST_MARKETS, type PriceOracleConfig } from './config'
 import { definePriceOracle } from './definition'
 import { legsOf, measureOf, quotesInStablecoin } from './sources'
 import v2 from './v2'
+import { ask } from './v5'
+
+type Settings = Readonly<Record<string, unknown>>
 
 const areVersion1Defaults = (sources: readonly unknown[]): boolean =>
   sources.length === FIRST_MARKETS[1].length && FIRST_MARKETS[1].every((id) => sources.includes(id))
@@ -12,13 +15,12 @@ const areVersion1Defaults = (sources: readonly unknown[]): boolean =>
  */
 export default {
   ...definePriceOracle(1),
-  replaced: {
-    differs,
-    /** A graph with version 1’s four default markets gets the newest defaults, unless it uses the demo market, which never fails. */
-    upgrade({ sources = FIRST_MARKETS[1], ...settings }: Readonly<Record<string, unknown>>) {
-      return settings.demo !== true && Array.isArray(sources) && areVersion1Defaults(sources) ? settings : { ...settings, sources }
-    },
-  },
+  replaced: { differs, upgrade, ask: (config: PriceOracleConfig, settings: Settings) => ask(config, upgrade(settings)) },
+}
+
+/** A graph with version 1’s four default markets gets the newest defaults, unless it uses the demo market, which never fails. */
+function upgrade({ sources = FIRST_MARKETS[1], ...settings }: Settings): Record<string, unknown> {
+  return settings.demo !== true && Array.isArray(sources) && areVersion1Defaults(sources) ? settings : { ...settings, sources }
 }
 
 function differs(config: PriceOracleConfig): string | undefined {

@@ -1,25 +1,44 @@
-import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
-import type { PriceOracleConfig } from './config'
+import { MAX_DEFAULT_MIN_PRICES } from '../kit/sources/limits'
+import { askToClearDefaults, describeRisks, spreadRiskOf, stablecoinRiskOf } from '../kit/sources/upgrade-texts'
+import { isPositivePrice, type PriceOracleConfig } from './config'
 import { definePriceOracle } from './definition'
-import { legsOf, quotesInStablecoin } from './sources'
+import { legsOf, type MarketContext, quotesInStablecoin } from './sources'
 
 /** Version 5 compares prices like any number, and gives each market in a stablecoin a vote of its own. */
-export default { ...definePriceOracle(5), refusesExamples: true as const, asReleased: undefined, replaced: { differs } }
+export default { ...definePriceOracle(5), refusesExamples: true as const, asReleased: undefined, replaced: { differs, ask } }
 
-function differs(config: PriceOracleConfig, settings: Readonly<Record<string, unknown>>): string | undefined {
+const legsAt = (config: PriceOracleConfig, version: MarketContext['version']) => legsOf(config, { version, atMs: Number.POSITIVE_INFINITY })
+
+/** Versions 1 and 2 have no max spread, and get the default one in an upgrade. */
+const upgradesToPrice = (config: PriceOracleConfig): boolean => config.maxSpread === undefined || isPositivePrice(config)
+
+/** Every earlier version asks this, with the settings of its plain upgrade. */
+export function ask(config: PriceOracleConfig, upgraded: Readonly<Record<string, unknown>>) {
+  return upgradesToPrice(config) ? askToClearDefaults(upgraded, ['spreadLimit', 'minSources']) : undefined
+}
+
+function differs(config: PriceOracleConfig): string | undefined {
   // The demo’s markets always agree.
-  if ((config.demo && config.custom.length === 0) || config.allowNegative || config.maxSpread === '0') return undefined
-  const legs = legsOf(config, { version: 5, atMs: Number.POSITIVE_INFINITY })
-  const mayBeApart = legs.some(({ sources }) => countProviders(sources.map((source) => ({ source }))) >= MIN_PROVIDERS_APART)
-  const outvoting = legs.flatMap((leg) => {
-    const coins = config.convertTether ? [] : leg.sources.filter((source) => quotesInStablecoin(leg, source)).map(({ quote }) => quote)
-    return coins.length < leg.sources.length ? coins.filter((coin, at) => coins.indexOf(coin) < at) : []
-  })
-  const faults = [
-    mayBeApart &&
-      settings.spreadLimit === undefined &&
-      `gives no price while markets are more than ${config.spreadLimit}\u00a0% apart, as real markets are in a crash`,
-    outvoting.length > 0 && `lets markets in ${outvoting[0]} outvote those in dollars if that coin loses its peg`,
-  ].filter(Boolean)
-  return faults.length > 0 ? `This version ${faults.join(', and ')}.` : undefined
+  return config.demo && config.custom.length === 0 ? undefined : describeRisks(priceRisksOf(config, 5))
+}
+
+/** Lists the risks that the price rule ends, as far as a version has them. Versions 1 and 2 need no agreement. */
+export function priceRisksOf(config: PriceOracleConfig, version: MarketContext['version']): (string | false | undefined)[] {
+  if (!upgradesToPrice(config)) return []
+  const legs = legsAt(config, version)
+  const spreadRisks = legs.map(({ sources }) =>
+    spreadRiskOf(
+      config,
+      sources.map((source) => ({ source })),
+    ),
+  )
+  const stablecoinRisks = legs.map((leg) =>
+    stablecoinRiskOf(leg.sources.map((source) => (quotesInStablecoin(leg, source) ? source.quote : undefined))),
+  )
+  const needsThree = version >= 3 && config.minSources === MAX_DEFAULT_MIN_PRICES
+  return [
+    spreadRisks.find(Boolean),
+    needsThree && 'needs three markets that agree, even if only three answer',
+    !config.convertTether && stablecoinRisks.find(Boolean),
+  ]
 }

@@ -5,7 +5,7 @@ import { isUrlEntry, voterOf } from '../kit/sources/entry-traits'
 import { loosenRanges } from '../kit/sources/loosen-ranges'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { defineSources } from './definition'
-import { upgrade } from './v2'
+import { describeUpgrade, upgrade } from './v2'
 
 /** Version 1 applies every range before it compares the sources, has no spread limit, and gives each URL a vote. */
 export default { ...defineSources(1), replaced: { differs, ask, upgrade } }
@@ -31,16 +31,16 @@ function ask({ sources }: SourcesConfig, settings: Readonly<Record<string, unkno
   return { ...texts, settings: upgrade(loosenRanges(settings)) }
 }
 
-function differs({ sources, maxSpread }: SourcesConfig): string | undefined {
+function differs(config: SourcesConfig): string | undefined {
+  const { sources, maxSpread } = config
   const providers = countProviders(sources.map(voterOf))
   const urls = sources.filter(isUrlEntry)
   const refusesCrash = providers < 2 ? 'its range, and leaves nothing to release' : 'a range even if all sources show it'
-  const faults = [
+  return describeUpgrade(config, [
     hasRange(sources) && `refuses a crash beyond ${refusesCrash}`,
     providers >= MIN_PROVIDERS_APART && maxSpread !== '0' && `gives no value while the sources are more than ${maxSpread}\u00a0% apart`,
     providers > 1 && providers < sources.length && 'counts several URLs of one provider as independent sources',
     urls.some((entry) => announcedWaitOf(entry) > 0) && 'can use a value before the day on which it takes effect',
     urls.some(({ confirmed }) => readsPageNumber(confirmed)) && JOINS_DIGITS,
-  ].filter(Boolean)
-  return faults.length > 0 ? `This version ${faults.join(', and ')}.` : undefined
+  ])
 }

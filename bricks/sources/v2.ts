@@ -1,12 +1,12 @@
-import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
-import { followsPriceRule, isPoolEntry, mainEntriesOf, minSourcesOf, voterOf } from '../kit/sources/entry-traits'
+import { followsPriceRule, isPoolEntry, mainEntriesOf, minSourcesOf, stablecoinOf, voterOf } from '../kit/sources/entry-traits'
 import { MAX_DEFAULT_MIN_PRICES } from '../kit/sources/limits'
 import { looksLikePrice } from '../kit/sources/looks-like-price'
 import { type SourcesConfig, sourcesConfig } from '../kit/sources/schema'
+import { askToClearDefaults, describeRisks, spreadRiskOf, stablecoinRiskOf } from '../kit/sources/upgrade-texts'
 import { defineSources } from './definition'
 
 /** Version 2 compares prices like any number, extends a pool’s move beyond its latest price, and lets thin pools vote for a fall. */
-export default { ...defineSources(2), replaced: { differs, upgrade } }
+export default { ...defineSources(2), replaced: { differs, ask, upgrade } }
 
 type Settings = Readonly<Record<string, unknown>>
 
@@ -16,16 +16,35 @@ export function upgrade(settings: Settings): Record<string, unknown> {
   return config && looksLikePrice(config) ? { ...settings, isPrice: true } : { ...settings }
 }
 
-function differs(config: SourcesConfig, settings: Settings): string | undefined {
+const upgradesToPrice = (config: SourcesConfig): boolean => followsPriceRule({ ...config, isPrice: looksLikePrice(config) })
+
+function ask(config: SourcesConfig, settings: Settings) {
+  const isAtRisk = upgradesToPrice(config) && spreadRiskOf(config, config.sources.map(voterOf)) !== undefined
+  return isAtRisk ? askToClearDefaults(upgrade(settings), ['spreadLimit']) : undefined
+}
+
+function differs(config: SourcesConfig): string | undefined {
+  return describeUpgrade(config, [])
+}
+
+/** Lists the risks of version 2 that some settings have, after an earlier version’s `own`, and says what else an upgrade changes. */
+export function describeUpgrade(config: SourcesConfig, own: readonly (string | false)[]): string | undefined {
   const entries = mainEntriesOf(config.sources)
-  const pools = entries.filter(isPoolEntry)
-  const isPrice = followsPriceRule({ ...config, isPrice: looksLikePrice(config) })
-  const mayBeApart = isPrice && settings.spreadLimit === undefined && countProviders(entries.map(voterOf)) >= MIN_PROVIDERS_APART
-  const needsMany = isPrice && config.minSources === undefined && minSourcesOf(config) > MAX_DEFAULT_MIN_PRICES
-  const faults = [
-    mayBeApart && `writes nothing while markets are more than ${config.spreadLimit}\u00a0% apart, as real markets are in a crash`,
-    needsMany && `needs ${minSourcesOf(config)} sources, so three exchanges that agree cannot write`,
-    pools.length > 0 && entries.length > 1 && 'lets one wrong source take the price beyond any that the pools have shown',
-  ].filter(Boolean)
-  return faults.length > 0 ? `This version ${faults.join(', and ')}.` : undefined
+  const hasPool = entries.some(isPoolEntry)
+  const isPrice = upgradesToPrice(config)
+  const needsMany = config.minSources === undefined && minSourcesOf(config) > MAX_DEFAULT_MIN_PRICES
+  const risks = describeRisks([
+    ...own,
+    isPrice && spreadRiskOf(config, entries.map(voterOf)),
+    isPrice && needsMany && `needs ${minSourcesOf(config)} sources, so three exchanges that agree cannot write`,
+    isPrice && stablecoinRiskOf(entries.map(stablecoinOf)),
+    hasPool && entries.length > 1 && 'lets one wrong source take the price beyond any that the pools have shown',
+    hasPool && 'writes a fall that only thin pools show, which is cheap to fake',
+  ])
+  const changes = [
+    isPrice && config.pair === undefined && 'The upgrade turns on “Market price”.',
+    isPrice && config.outliers !== undefined && 'The newest version ignores “Outlier threshold” for a price.',
+    entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
+  ]
+  return risks && [risks, ...changes].filter(Boolean).join(' ')
 }

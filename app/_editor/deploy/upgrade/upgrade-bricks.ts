@@ -18,7 +18,10 @@ export async function upgradeBricks(graph: Graph, ask: (ranges: OverrulingRange[
   const overruling = (content ? listOverrulingRanges(content) : []).filter(({ node }) => graph.nodes.some(({ id }) => id === node))
   // A single provider’s range is only questioned in Sources 1, which does not record whether the owner typed it.
   const single = graph.nodes
-    .filter(({ id, brick }) => brick === 'sources' && diagnostics.some((one) => one.node === id && one.choices && upgradeFixOf(one)))
+    .filter(
+      ({ id, brick, version }) =>
+        brick === 'sources' && version === 1 && diagnostics.some((one) => one.node === id && one.choices && upgradeFixOf(one)),
+    )
     .filter(({ id }) => !overruling.some(({ node }) => node === id) && loosen(upgraded, id))
     .map(({ id }) => ({ node: id, title: 'Sources', message: rangeTexts.oneProvider }))
   const ranges = [...overruling, ...single]
