@@ -113,7 +113,8 @@ export const PRICE_CODES = {
   pool_history_short: {
     title: 'A pool’s history is too short',
     cause: 'A pool stores one observation for each block with a trade, and has overwritten or never had those of the window.',
-    remedy: 'Call the pool’s increaseObservationCardinalityNext with more than the blocks of one window. Anyone may do that.',
+    remedy:
+      'Call the pool’s increaseObservationCardinalityNext in steps of 500, up to more than the blocks of one window. Anyone may do that.',
   },
   pool_off_peg: {
     title: 'A stable pool’s average cannot follow a depeg',

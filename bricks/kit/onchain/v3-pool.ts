@@ -102,7 +102,8 @@ export async function readPool(context: BlockContext, pool: PoolEntry): Promise<
 
 export const shortHistoryFault = (windowMs: number): Fault =>
   new Fault('pool_history_short', `The pool’s history is shorter than the window of ${formatDuration(windowMs)}.`, {
-    remedy: 'Call the pool’s increaseObservationCardinalityNext with more than the blocks of one window. Anyone may do that.',
+    remedy:
+      'Call the pool’s increaseObservationCardinalityNext in steps of 500, up to more than the blocks of one window. Anyone may do that.',
     retry: true,
   })
 

@@ -34,7 +34,7 @@ const pool = {
   confirmedQuote: z.strictObject({ pair: pairSetting(), price: positive }).optional(),
 }
 
-const poolEntry = z.strictObject({
+export const poolEntry = z.strictObject({
   kind: z.literal('pool'),
   ...pool,
   windowMs: durationSetting(MIN_WINDOW_MS, 86_400_000).multipleOf(1000).default(DEFAULT_WINDOW_MS).meta({

@@ -30,3 +30,12 @@ test.each([
   renderToStaticMarkup(<AddressStep state={{ busy, problem, answers: {}, result: { questions: asked, notes: [] } }} target={{}} />)
   expect(button.mock.lastCall[0].disabledReason).toEqual(reason)
 })
+
+test.each([
+  ['Check the feed’s heartbeat. If it is longer, raise “Max age”.', true],
+  ['Check the chain and the address.', false],
+])('a refusal that says “%s” asks for a max age: %s', (remedy, isAsked) => {
+  const form = vi.spyOn(questions, 'MaxAgeForm').mockReturnValue(null)
+  renderToStaticMarkup(<AddressStep state={{ problem: { remedy }, answers: { call: '' } }} target={{}} />)
+  expect(form.mock.calls.length > 0).toBe(isAsked)
+})

@@ -11,7 +11,7 @@ import { StepFooter } from '../step-footer'
 import { sourceTexts } from '../texts'
 import { CandidateList, keyOf } from './candidate-list'
 import { type AddressTarget, needsLowerOfBoth, offerCandidates, roomIn, withAnswer } from './choose-candidates'
-import { QuestionField, RateForm } from './questions'
+import { MaxAgeForm, QuestionField, RateForm } from './questions'
 import { addressTexts as texts } from './texts'
 import type { AddressState } from './use-address'
 
@@ -34,6 +34,8 @@ export function AddressStep({ state, target, onAdd, onClose }: Props) {
   ) : (
     mayHaveRate && <LinkButton onClick={() => setAsksRate(true)}>{texts.rate.open}</LinkButton>
   )
+  // The API gives every refusal one code, so only the remedy shows that a feed was too old.
+  const asksMaxAge = problem?.remedy?.includes(`“${texts.maxAge.label}”`) === true
   const failure = problem ?? state.chainsProblem
   return (
     <>
@@ -43,6 +45,7 @@ export function AddressStep({ state, target, onAdd, onClose }: Props) {
           <p className="text-ink-2">{failure.remedy}</p>
         </Notice>
       )}
+      {asksMaxAge && <MaxAgeForm onAnswer={(maxAgeMs) => answer({ ...answers, maxAgeMs })} />}
       {state.needsChain && <Notice tone="ask" title={texts.askChain} />}
       <p role="status" className={busy ? 'text-ink-3 text-sm' : 'text-sm wrap-anywhere empty:hidden'}>
         {busy ? texts.loading : !problem && result?.summary}
@@ -73,7 +76,7 @@ function Found({ state, target, result, onAdd, onClose, children }: Props & { re
   const [takesLower, setTakesLower] = useState(false)
   const [acceptedExcess, setAcceptedExcess] = useState<string>()
   // After a refused answer, the earlier candidates no longer fit what the form shows.
-  const candidates = useMemo(() => (problem ? [] : offerCandidates(result.candidates, target)), [result, problem, target])
+  const candidates = useMemo(() => (problem ? [] : offerCandidates(result.candidates, target, answers)), [result, problem, target, answers])
   const chosen = candidates.filter((candidate) => ticks[keyOf(candidate)] ?? candidate.isSelected)
   const assumptions = [...new Set(chosen.flatMap((candidate) => candidate.assumptions))]
   const isMixed = needsLowerOfBoth(chosen, target)

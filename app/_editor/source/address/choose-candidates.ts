@@ -7,6 +7,7 @@ import type { GraphNode } from '@/engine/core'
 import {
   type AddressQuery,
   type AddressQuestion,
+  addressGuardsSchema,
   type Candidate,
   canProposeRange,
   describeExcess,
@@ -55,21 +56,23 @@ export const chainOf = ({ earlier, settings }: AddressTarget): string | undefine
     .flatMap((stored) => readPriceEntry(stored)?.entry ?? [])
     .findLast(isChainEntry)?.chain
 
-/** Returns the answers that were given when a contract was first confirmed. `contract` is its CAIP-10 id. */
+/** Returns the answers that were given when a contract was first confirmed, and its guards. `contract` is its CAIP-10 id. */
 export function answersOf(target: AddressTarget | undefined, contract: string): Answers {
   const { entry, invalid = [] } = target?.earlier ?? {}
-  if (!entry || entry.kind === 'feed' || accountOf(entry) !== contract) return {}
-  const quote = invalid.includes('quote') ? undefined : entry.quote
-  if (isPoolEntry(entry)) return { token: entry.baseToken.address, quote }
+  if (!entry || accountOf(entry) !== contract) return {}
+  const guards = addressGuardsSchema.parse(entry)
+  if (entry.kind === 'feed') return guards
+  const known = { ...guards, quote: invalid.includes('quote') ? undefined : entry.quote }
+  if (isPoolEntry(entry)) return { ...known, token: entry.baseToken.address }
   // A vault is recognised by itself, and a typed function would lose the check of its shares.
-  return entry.hasShares ? { quote } : { quote, call: entry.call, argument: entry.argument, decimals: entry.decimals }
+  return entry.hasShares ? known : { ...known, call: entry.call, argument: entry.argument, decimals: entry.decimals }
 }
 
 /** A candidate as the editor offers it. With `excess`, it is a rate above its limit, which the user must accept. */
 export type Offer = Candidate & { excess?: string | undefined }
 
-/** Returns the candidates to offer. A contract that is confirmed again is the only one, and keeps its name and its guards. */
-export function offerCandidates(found: readonly Candidate[], target: AddressTarget): readonly Offer[] {
+/** Returns the candidates to offer. A contract that is confirmed again is the only one, and keeps its name, and its guards except a newly given max age. */
+export function offerCandidates(found: readonly Candidate[], target: AddressTarget, { maxAgeMs }: Answers = {}): readonly Offer[] {
   const compared = found.map((candidate) => withDistance(candidate, target))
   if (!target.earlier) return compared
   const { entry: old, invalid } = target.earlier
@@ -78,7 +81,8 @@ export function offerCandidates(found: readonly Candidate[], target: AddressTarg
   const kept = ['name', ...(again.entry.kind === old.kind ? ['sequencer', 'isRate', ...PRICE_GUARDS] : [])].filter(
     (name) => !invalid.includes(name) && (name !== 'minDepth' || hasSameTokens(old, again.entry)),
   )
-  const entry = { ...again.entry, ...Object.fromEntries(Object.entries(old).filter(([name]) => kept.includes(name))) }
+  const guards = Object.entries({ ...old, ...(old.kind === 'feed' && maxAgeMs && { maxAgeMs }) })
+  const entry = { ...again.entry, ...Object.fromEntries(guards.filter(([name]) => kept.includes(name))) }
   const changes = [findEntryDeparture(old, entry)?.message ?? [], describeThinning(entry, again.entry)].flat()
   return [{ ...again, entry, warnings: [...changes, ...again.warnings], excess: describeExcess(old, entry), isSelected: true }]
 }

@@ -4,7 +4,8 @@ import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
 import { Select } from '@/app/_ui/controls/select'
 import { TextInput } from '@/app/_ui/controls/text-input'
-import type { AddressQuestion } from '@/engine/workflow/source'
+import { parseDurations } from '@/bricks/kit/fixes/durations'
+import { type AddressQuestion, addressGuardsSchema } from '@/engine/workflow/source'
 import type { Answers } from './choose-candidates'
 import { addressTexts as texts } from './texts'
 
@@ -90,6 +91,30 @@ export function RateForm({ answers, onAnswer }: { answers: Answers; onAnswer: (a
       </Field>
       <Button type="submit">{texts.rate.read}</Button>
       <p className="col-span-full text-2xs text-ink-3">{texts.rate.help}</p>
+    </form>
+  )
+}
+
+/** Asks how old a feed’s answer may be. The lookup refuses a feed that is updated less often than the proposed max age allows. */
+export function MaxAgeForm({ onAnswer }: { onAnswer: (maxAgeMs: number) => void }) {
+  const [text, setText] = useState('')
+  const [isInvalid, setIsInvalid] = useState(false)
+  function submit() {
+    const [ms, other] = parseDurations(text)
+    const maxAgeMs = other === undefined ? addressGuardsSchema.shape.maxAgeMs.safeParse(ms).data : undefined
+    setIsInvalid(maxAgeMs === undefined)
+    if (maxAgeMs !== undefined) onAnswer(maxAgeMs)
+  }
+  return (
+    <form noValidate className="shrink-0" onSubmit={submitting(submit)}>
+      <Field label={texts.maxAge.label} error={isInvalid ? texts.maxAge.invalid : undefined} reserveError={false}>
+        <div className="flex gap-2">
+          <div className="w-32 shrink-0">
+            <TextInput maxLength={40} placeholder={texts.maxAge.example} value={text} onChange={(event) => setText(event.target.value)} />
+          </div>
+          <Button type="submit">{texts.apply}</Button>
+        </div>
+      </Field>
     </form>
   )
 }

@@ -30,6 +30,11 @@ export const addressTexts = {
     help: 'A view function whose first result is the assets for one share. It gets the same guards as any rate.',
     read: 'Read the rate',
   },
+  maxAge: {
+    label: 'Max age',
+    example: '3d',
+    invalid: 'Enter a duration from 1 second to 7 days, such as 3d.',
+  },
   mixed: {
     title: 'A rate is not a market price',
     text: 'A rate stays up when its token loses its peg, so it cannot share a median with market prices. Choose one kind, or use the lower result.',

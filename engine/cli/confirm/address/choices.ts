@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { type PriceEntry, priceEntrySchemas } from '../../../../bricks/kit/sources/price-entries'
-import { addressQuerySchema } from '../../../workflow/source/address'
+import { addressGuardsSchema, addressQuerySchema } from '../../../workflow/source/address'
 import { UsageError } from '../../command'
 
 /** The guards that replace the proposed ones. Each applies to the entries that have such a setting, whose schema checks it. */
@@ -30,6 +30,16 @@ export type AddressChoices = z.output<typeof addressChoicesSchema>
 export const limitsOf = (given: AddressChoices | PriceEntry): z.output<typeof limitsSchema> =>
   Object.fromEntries(Object.entries(limitsSchema.parse(given)).filter(([, value]) => value !== undefined))
 
+const invalidSetting = ({ issues: [issue] }: z.ZodError) =>
+  new UsageError(`The setting “${issue?.path.join('.')}” is not valid: ${issue?.message}`)
+
+/** Returns the chosen guards by which a probe judges sources. @throws {UsageError} if one is invalid. */
+export function readGuards(choices: AddressChoices): z.output<typeof addressGuardsSchema> {
+  const { data, error } = addressGuardsSchema.safeParse(choices)
+  if (error) throw invalidSetting(error)
+  return data
+}
+
 /** Returns what `select` calls an entry. Unlike its position among the candidates, that is the same in every run. */
 export const selectorOf = (entry: PriceEntry): string => (entry.kind === 'market' ? entry.exchange : entry.contract)
 
@@ -47,6 +57,6 @@ export function applyChoices(entries: readonly PriceEntry[], choices: AddressCho
     const own = Object.fromEntries(limits.filter(([setting]) => hasSetting(entry, setting)))
     const { data, error } = entrySchema.safeParse({ ...entry, ...own, name: choices.name ?? entry.name })
     if (data) return data
-    throw new UsageError(`The setting “${error.issues[0]?.path.join('.')}” is not valid: ${error.issues[0]?.message}`)
+    throw invalidSetting(error)
   })
 }

@@ -24,7 +24,11 @@ export async function confirmContractAgain(
   if (given.select ?? given.pair) throw new UsageError('--select and --pair need an address. They do not apply to a source in a workflow.')
   const choices = { ...queryOf(entry), ...given, name: entry.name, select: [entry.contract] }
   const source = { chain: entry.chain, address: entry.contract, choices }
-  const result = await probe(source, withoutEntry(node.config, index), context)
+  const result = await probe(
+    { ...source, choices: { ...choices, ...limitsOf(entry), ...limitsOf(given) } },
+    withoutEntry(node.config, index),
+    context,
+  )
   const candidates = result.candidates
     .filter((each) => selectorOf(each.entry).toLowerCase() === entry.contract.toLowerCase())
     .map((each) => ({ ...each, entry: withGuardsOf(entry, each.entry, proposesLimits), fresh: each.entry }))

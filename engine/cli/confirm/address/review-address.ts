@@ -10,7 +10,7 @@ import { describeOutlier, type NamedValue } from '../../../workflow/source/entri
 import { UsageError } from '../../command'
 import { entriesIn } from '../current-values'
 import type { Network } from '../fetch-response'
-import { type AddressChoices, applyChoices, selectorOf } from './choices'
+import { type AddressChoices, applyChoices, readGuards, selectorOf } from './choices'
 
 /** A question about an address. One with `assumed` does not prevent confirming. Without options, the answer is typed. */
 export interface AddressQuestion {
@@ -40,13 +40,15 @@ export interface ProbeContext {
 
 export const selectedIn = ({ candidates }: Pick<AddressResult, 'candidates'>): Candidate[] => candidates.filter((each) => each.isSelected)
 
-/** Probes an address for a Sources brick with these settings. @throws {Fault} */
+/** Probes an address for a Sources brick with these settings. @throws {Fault | UsageError} */
 export function probe({ chain, address, choices }: AddressSource, settings: GraphNode['config'], { network, catalogue }: ProbeContext) {
   const { pair, token, quote, call, argument, decimals } = choices
+  const guards = readGuards(choices)
   return network({ catalogue }, ({ clock, httpOf }) => {
     const http = httpOf()
     const host = { http, chain: chainOverHttp(http) }
-    return probeAddress({ chain, address, pair, token, quote, call, argument, decimals }, { host, nowMs: clock.nowMs(), settings })
+    const query = { chain, address, pair, token, quote, call, argument, decimals, ...guards }
+    return probeAddress(query, { host, nowMs: clock.nowMs(), settings })
   })
 }
 

@@ -1,7 +1,16 @@
 import * as z from 'zod'
 import { currencySetting, evmChainSetting } from '../../../../bricks/kit'
 import { EXCHANGE_IDS } from '../../../../bricks/kit/exchanges'
-import { priceEntrySchemas } from '../../../../bricks/kit/sources/price-entries'
+import { feedEntry, poolEntry, priceEntrySchemas, rateEntry } from '../../../../bricks/kit/sources/price-entries'
+
+/** The guards by which sources are read and judged, in place of the proposed ones. Each applies to the sources that have such a setting. */
+export const addressGuardsSchema = z.object({
+  windowMs: poolEntry.shape.windowMs.unwrap().optional(),
+  margin: rateEntry.shape.margin.unwrap().optional(),
+  yearlyGrowth: rateEntry.shape.yearlyGrowth.unwrap().optional(),
+  maxAgeMs: feedEntry.shape.maxAgeMs.unwrap().optional(),
+  sequencer: feedEntry.shape.sequencer,
+})
 
 /** What to look at. Only `chain` and `address` are needed at first. The rest answers the result’s questions, or comes from the list. */
 export const addressQuerySchema = z.object({
@@ -18,6 +27,7 @@ export const addressQuerySchema = z.object({
   argument: z.string().trim().max(80).optional(),
   /** The decimals of a rate whose contract does not state them. */
   decimals: z.int().min(0).max(36).optional(),
+  ...addressGuardsSchema.shape,
 })
 export type AddressQuery = z.output<typeof addressQuerySchema>
 

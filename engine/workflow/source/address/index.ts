@@ -4,6 +4,7 @@ export {
   type AddressQuery,
   type AddressQuestion,
   type AddressResult,
+  addressGuardsSchema,
   addressQuerySchema,
   addressResultSchema,
   type Candidate,

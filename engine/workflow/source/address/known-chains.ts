@@ -22,10 +22,10 @@ export interface KnownChain {
   isDemo?: boolean
 }
 
-const uniswap = (address = '0x1F98431c8aD98523631AE4a59f267346ea31F984') => ({
+const uniswap = (address = '0x1F98431c8aD98523631AE4a59f267346ea31F984', moreFees: readonly number[] = []) => ({
   title: 'Uniswap v3',
   address,
-  fees: [100, 500, 3000, 10_000],
+  fees: [100, ...moreFees, 500, 3000, 10_000],
 })
 const PANCAKE = { title: 'PancakeSwap v3', address: '0x0BFbCF9fa4f9C56B0F40a671Ad40E0805A091865', fees: [100, 500, 2500, 10_000] }
 
@@ -71,7 +71,7 @@ const KNOWN_CHAINS: Readonly<Record<string, KnownChain>> = {
     }),
   },
   'eip155:8453': {
-    factories: [uniswap('0x33128a8fC17869897dcE68Ed026d694621f6FDfD'), PANCAKE],
+    factories: [uniswap('0x33128a8fC17869897dcE68Ed026d694621f6FDfD', [200, 300, 400]), PANCAKE],
     coins: coins({
       USDC: '0x833589fCD6eDb6E08f4c7C32D4f71b54bdA02913',
       WETH: '0x4200000000000000000000000000000000000006',

@@ -17,7 +17,7 @@ export const PROBE_HOSTS = [DEMO_HOST, ...EXCHANGE_IDS.map((id) => hostOf(exchan
 export async function findMarkets(
   { http, nowMs, known }: Probe,
   base: string,
-  ids: readonly ExchangeId[] = EXCHANGE_IDS,
+  { ids = EXCHANGE_IDS, maxAgeMs }: { ids?: readonly ExchangeId[]; maxAgeMs?: number | undefined },
 ): Promise<Found[]> {
   const found = ids.map(async (exchange): Promise<Found[]> => {
     const { title, dollars: currency = 'USD' } = exchanges[exchange]
@@ -26,6 +26,7 @@ export async function findMarkets(
       name: title,
       exchange,
       pair: `${base}/${currency}`,
+      maxAgeMs,
       ...(known.isDemo && { demo: true }),
     })
     const source = base === currency ? undefined : marketSourceOf(entry)
@@ -48,7 +49,7 @@ export function createDollarPrices(probe: Probe): (currency: string) => Promise<
   const cache = new Map([['USD', Promise.resolve<DollarPrice | undefined>({ price: ONE, markets: [] })]])
   async function lookUp(currency: string): Promise<DollarPrice | undefined> {
     const quotes = await Promise.all(
-      (await findMarkets(probe, currency, usualMarketsOf(currency))).map(async ({ entry, price, currency: quote }) => {
+      (await findMarkets(probe, currency, { ids: usualMarketsOf(currency) })).map(async ({ entry, price, currency: quote }) => {
         const rate = await priceOf(quote)
         return rate && entry.kind === 'market' ? [{ id: entry.exchange, price: productOf(price, rate.price) }] : []
       }),

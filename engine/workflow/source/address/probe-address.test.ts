@@ -60,7 +60,10 @@ describe('a token', () => {
       summary: '1 TKN = 1.19996 WETH = 2,399.93 USD. About 220,000 USD moves it by 2\u00a0%.',
       assumptions: ['WETH counts as ETH.'],
     })
-    expect(result.notes).toEqual([expect.stringContaining(`${EMPTY} cannot be used`)])
+    expect(result.notes).toEqual([
+      expect.stringContaining(`${EMPTY} cannot be used`),
+      expect.stringContaining('can stop while the pools’ chain is down'),
+    ])
 
     const bricks = { start: 'interval', list: 'sources', agree: 'median', filter: 'deviation', feed: 'feed-write' }
     const versionOf = (brick) => newestBrick(catalogue, brick).version
@@ -258,4 +261,32 @@ it('still offers a token’s pools while its vault is empty', async () => {
   const contracts = { [TKN]: { ...CONTRACTS[VAULT], ...CONTRACTS[TKN], 'totalSupply()': () => 0n } }
   const result = await probe(TKN, {}, { contracts })
   expect([selectedOf(result)[0].contract, result.notes.join()]).toEqual([DEEP, expect.stringContaining('Its rate cannot be used')])
+})
+
+it('judges a feed by the max age that was given', async () => {
+  const contracts = { [OTHER]: feedOf('FUND / USD', 60 * 3600) }
+  await expect(probe(OTHER, {}, { contracts })).rejects.toMatchObject({ code: 'feed_stale', remedy: expect.stringContaining('“Max age”') })
+  expect(selectedOf(await probe(OTHER, { maxAgeMs: 72 * 3_600_000 }, { contracts }))).toMatchObject([{ maxAgeMs: 72 * 3_600_000 }])
+})
+
+it('judges a pool by the window that was given', async () => {
+  const young = fakePool({ tokens: [TKN, WETH], price: () => 1.2, liquidity: () => 1e22, historyMs: () => 900_000 })
+  expect(selectedOf(await probe(OTHER, { windowMs: 600_000 }, { contracts: { [OTHER]: young } }))).toMatchObject([{ windowMs: 600_000 }])
+  await expect(probe(OTHER, { windowMs: 3_600_000 }, { contracts: { [OTHER]: young } })).rejects.toThrow('history')
+})
+
+it('describes a rate by the limit that was given', async () => {
+  const { candidates } = await probe(VAULT, { margin: '3', yearlyGrowth: '25' })
+  expect(candidates[0].summary).toMatch(/raise it by 3\s%, plus 25\s%/)
+})
+
+it('advises steps that fit a transaction for a long history', async () => {
+  const contracts = { [DEEP]: { ...CONTRACTS[DEEP], 'slot0()': () => [0n, 0n, 0n, 100n, 100n] } }
+  const { candidates } = await probe(DEEP, { windowMs: 6 * 3_600_000 }, { contracts })
+  expect(candidates[0].warnings.join()).toMatch(/Next\(600\), and then raise that number by 500 .* up to 1801\./)
+})
+
+it('names a main coin by its usual symbol', async () => {
+  const [{ name }] = selectedOf(await probe(DEEP, {}, { contracts: { [WETH]: fakeToken('WΞTH') } }))
+  expect(name).toContain('TKN/WETH')
 })

@@ -3,14 +3,17 @@ import { Fault, type Host, pairSetting, requestChain, splitPair } from '../../..
 import { chainName } from '../../../../bricks/kit/chains/chain-names'
 import { callWords } from '../../../../bricks/kit/onchain/reading'
 import { openRecentBlock } from '../../../../bricks/kit/onchain/recent-block'
+import { isChainEntry } from '../../../../bricks/kit/sources/entry-traits'
 import { MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
+import { listedSourceSchema } from '../../../../bricks/kit/sources/schema'
 import type { GraphNode } from '../../graph/graph'
 import { describeNewPair } from '../entries/counted-currency'
 import type { AddressQuery, AddressResult } from './candidate'
 import { baseCurrencyOf, describeImitation } from './currencies'
+import { describeDependence } from './describe-dependence'
 import { knownChain } from './known-chains'
 import { createDollarPrices, type DollarPrice, findMarkets } from './markets'
-import { type Finding, type Probe, readToken, type Token, unsupported } from './probe'
+import { type Finding, isSameAddress, type Probe, readToken, type Token, unsupported } from './probe'
 import { probeCurve } from './probe-curve'
 import { probeFeed } from './probe-feed'
 import { findPools, probePool } from './probe-pool'
@@ -48,6 +51,7 @@ export async function probeAddress(query: AddressQuery, { host, nowMs, settings 
     known: knownChain(query.chain),
     pair: given,
     listed: priceEntriesIn(settings),
+    listedUrls: [settings.sources].flat().flatMap((entry) => listedSourceSchema.safeParse(entry).data ?? []),
   }
   const { summary, base, quote, found, questions, notes } = await identify(probe)
 
@@ -73,7 +77,10 @@ export async function probeAddress(query: AddressQuery, { host, nowMs, settings 
   const quoteMarkets = Object.fromEntries(
     [...prices].flatMap(([currency, { markets }]) => (markets.length > 0 ? [[currency, markets]] : [])),
   )
-  return { summary, pair, candidates, quoteMarkets, questions, notes }
+  const proposed = candidates.flatMap(({ entry, isSelected }) => (isSelected ? entry : []))
+  const isPasted = proposed.some((entry) => isChainEntry(entry) && isSameAddress(entry.contract, address))
+  const dependence = isPasted ? [] : describeDependence({ ...settings, pair }, proposed)
+  return { summary, pair, candidates, quoteMarkets, questions, notes: [...notes, ...dependence] }
 }
 
 function readAddress(text: string): string {
@@ -124,7 +131,7 @@ async function identifyContract(probe: Probe): Promise<Finding> {
 async function identifyToken(probe: Probe, token: Token): Promise<Finding> {
   const { query } = probe
   const base = probe.pair ? splitPair(probe.pair).base : baseCurrencyOf(probe, token)
-  const [pools, markets] = await Promise.all([findPools(probe, token), findMarkets(probe, base)])
+  const [pools, markets] = await Promise.all([findPools(probe, token), findMarkets(probe, base, { maxAgeMs: query.maxAgeMs })])
   const prices = [...pools.found, ...markets]
   const notes = [...describeImitation(probe, token), ...pools.notes]
   // A vault that is empty or paused must not hide the token’s pools.

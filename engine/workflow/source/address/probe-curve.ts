@@ -96,6 +96,8 @@ async function describePool({ at, query }: Probe, pool: CurveCoins, currency: st
     confirmedPrice: writeDecimal(toSignificant(price, 8)),
     averageMs: Math.min(state.averageMs, 604_800_000),
     confirmed: { rate: writeDecimal(state.base.rate), atMs: at.block.timeMs },
+    margin: query.margin,
+    yearlyGrowth: query.yearlyGrowth,
   })
   const { weakness } = await readCurvePool(at, entry)
   // An average that cannot be trusted now must not become the confirmed price.

@@ -34,12 +34,14 @@ export async function probeFeed(probe: Probe): Promise<Finding | undefined> {
 
   const [invert, isRate] = [quote === wanted.base, RATE_NAME.test(description)]
   const name = truncate(`Feed ${base}/${quote}`, MAX_NAME_LENGTH)
-  const flags = { ...(invert && { invert }), ...(isRate && { isRate }) }
-  const entry = feedEntry.parse({ kind: 'feed', name, chain: query.chain, contract, pair: `${base}/${quote}`, ...flags })
+  const { maxAgeMs, sequencer } = query
+  const flags = { ...(invert && { invert }), ...(isRate && { isRate }), ...(sequencer && { sequencer }) }
+  const entry = feedEntry.parse({ kind: 'feed', name, chain: query.chain, contract, pair: `${base}/${quote}`, maxAgeMs, ...flags })
   const warnings = isRate ? ['This feed publishes a rate, which stays up if the token loses its peg.'] : []
   const answer = readDecimal((await readFeedEntry(at, entry, nowMs, (note) => warnings.push(note))).amount)
   const symbols: [string, string] = invert ? [quote, base] : [base, quote]
-  const assumptions = [`An answer of ${name} counts for up to ${formatDuration(entry.maxAgeMs)}. Lower its max age to its heartbeat.`]
+  const advice = maxAgeMs === undefined ? ' Lower its max age to its heartbeat.' : ''
+  const assumptions = [`An answer of ${name} counts for up to ${formatDuration(entry.maxAgeMs)}.${advice}`]
   const price = invert ? quotientOf(ONE, answer) : answer
   const found = { entry, title: 'Another oracle’s feed', price, symbols, currency: symbols[1], assumptions, warnings }
   const notes =

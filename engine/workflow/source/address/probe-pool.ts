@@ -19,6 +19,10 @@ import { callAddress, type Finding, type Found, isSameAddress, type Probe, readT
 /** Below this depth, in any currency, a pool holds only dust. */
 const DUST = readDecimal('0.00001')
 const SAMPLE_BLOCKS = 100n
+/** Each new observation costs about 22,200 gas, and many chains allow a transaction 16.8 million (EIP-7825). */
+const OBSERVATIONS_PER_CALL = 500
+/** A pool counts its observations in a `uint16`. */
+const MAX_OBSERVATIONS = 65_535
 
 /** Recognises a pool of Uniswap v3’s kind. @throws {Fault} if it is a pool that cannot be used. */
 export async function probePool(probe: Probe): Promise<Finding | undefined> {
@@ -93,7 +97,7 @@ async function describePool(
   const { at, query } = probe
   const isFirst = isSameAddress(await callAddress(probe, contract, 'token0()'), base.address)
   const tokens = { baseToken: { ...base, index: isFirst ? 0 : 1 }, quoteToken: { ...quote, index: isFirst ? 1 : 0 } }
-  const pool = { contract, ...tokens, windowMs: DEFAULT_WINDOW_MS }
+  const pool = { contract, ...tokens, windowMs: query.windowMs ?? DEFAULT_WINDOW_MS }
   const [measured, [fee] = [], slot = []] = await Promise.all([
     measurePool(at, pool),
     callWords(at, contract, 'fee()'),
@@ -104,7 +108,7 @@ async function describePool(
   const factory = fee === undefined ? undefined : await factoryOf(probe, contract, [base.address, quote.address, fee])
   const feeText = fee === undefined ? '' : `${writeDecimal({ coefficient: fee, scale: 4 })} %`
   // Forks change the types of later fields of `slot0`, but keep the size of the history in its fifth word.
-  const warnings = await checkHistory(probe, slot[4])
+  const warnings = await checkHistory(probe, pool.windowMs, slot[4])
   if (!factory && probe.known.factories.length > 0) warnings.push('No known factory created this pool. Check its address at its exchange.')
   const name = truncate(`${factory ?? 'Pool'} ${base.symbol}/${quote.symbol} ${feeText}`.trim(), MAX_NAME_LENGTH)
   const guards = { minDepth: proposeMinDepth(measured.depth), confirmedPrice: writeDecimal(toSignificant(measured.average, 8)) }
@@ -128,14 +132,21 @@ async function factoryOf(probe: Probe, pool: string, key: (bigint | string)[]): 
 }
 
 /** A pool stores one observation for each block with a trade, so a history that suffices today can be too short in a crash. */
-async function checkHistory({ at, nowMs }: Probe, observations: bigint | undefined): Promise<string[]> {
+async function checkHistory({ at, nowMs }: Probe, windowMs: number, observations: bigint | undefined): Promise<string[]> {
   const blocks = at.block.number > SAMPLE_BLOCKS ? SAMPLE_BLOCKS : at.block.number - 1n
   if (observations === undefined || blocks < 1n) return []
   const settings = { block: 'given', blockId: String(at.block.number - blocks), finality: 'latest', behindMs: 0, gridMs: 1000 } as const
   const earlier = await pinBlock(at.chain, at.config, settings, { atMs: undefined, nowMs })
   // Blocks with the same timestamp share an observation.
-  const needed = Math.ceil(DEFAULT_WINDOW_MS / Math.max(1000, (at.block.timeMs - earlier.timeMs) / Number(blocks))) + 1
+  const needed = Math.ceil(windowMs / Math.max(1000, (at.block.timeMs - earlier.timeMs) / Number(blocks))) + 1
   if (observations >= needed) return []
-  const problem = `Busy trading can shorten its history below ${formatDuration(DEFAULT_WINDOW_MS)}, because it has room for ${observations}`
-  return [`${problem} of ${needed} observations. Anyone can call its increaseObservationCardinalityNext(${needed}).`]
+  const problem = `Busy trading can shorten its history below ${formatDuration(windowMs)}, because it has room for ${observations}`
+  return [`${problem} of ${needed} observations. ${describeGrowing(Number(observations), needed)}`]
+}
+
+function describeGrowing(observations: number, needed: number): string {
+  if (needed > MAX_OBSERVATIONS) return 'No pool can store that many, so choose a shorter window.'
+  const first = Math.min(needed, observations + OBSERVATIONS_PER_CALL)
+  const rest = `, and then raise that number by ${OBSERVATIONS_PER_CALL} in each further transaction, up to ${needed}`
+  return `Anyone can call its increaseObservationCardinalityNext(${first})${first < needed ? rest : ''}.`
 }

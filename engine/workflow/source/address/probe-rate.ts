@@ -125,7 +125,8 @@ async function describeRate(probe: Probe, reader: Reader, token: Token | undefin
   const name = truncate(`${token?.symbol ?? 'Staking'} ${reader.hasShares ? 'vault' : 'contract'}`, MAX_NAME_LENGTH)
   // The rate and its time come from one block, because the limit grows from both.
   const confirmed = { rate: writeDecimal(rate), atMs: probe.at.block.timeMs }
-  const entry = rateEntry.parse({ kind: 'rate', name, chain: probe.query.chain, ...reader, quote: currency, confirmed })
+  const { chain, margin, yearlyGrowth } = probe.query
+  const entry = rateEntry.parse({ kind: 'rate', name, chain, ...reader, quote: currency, confirmed, margin, yearlyGrowth })
   const detail = `A donation can raise it by ${entry.margin}\u00a0%, plus ${entry.yearlyGrowth}\u00a0% for each year from now.`
   const warnings = ['A rate is not a market price. It stays up if the token loses its peg.']
   const base = probe.pair && splitPair(probe.pair).base

@@ -5,6 +5,7 @@ import { toSignificant } from '../../../../bricks/kit/numbers/significant'
 import { callWords } from '../../../../bricks/kit/onchain/reading'
 import { symbolOf } from '../../../../bricks/kit/pairs/match-pair'
 import type { PriceEntry } from '../../../../bricks/kit/sources/price-entries'
+import type { ListedSource } from '../../../../bricks/kit/sources/schema'
 import { bytes32Text } from '../../../../bricks/kit/types/same-value'
 import type { AddressQuery, AddressQuestion } from './candidate'
 import type { KnownChain } from './known-chains'
@@ -22,6 +23,7 @@ export interface Probe {
   pair: string | undefined
   /** The entries of the list that the source would join, except URLs. */
   listed: readonly PriceEntry[]
+  listedUrls: readonly ListedSource[]
 }
 
 /** A source that a probe has found. Its amounts are in `currency`. */
@@ -84,12 +86,16 @@ export async function callText({ at }: Probe, to: string, signature: string, max
   }
 }
 
-/** Reads a token’s decimals and symbol. Returns undefined if the address is no token. */
+/**
+ * Reads a token’s decimals and symbol. A main coin keeps its usual symbol, whatever its contract says, such as USD₮0 for USDT. Returns
+ * undefined if the address is no token.
+ */
 export async function readToken(probe: Probe, address: string): Promise<Token | undefined> {
+  const coin = probe.known.coins.find((each) => isSameAddress(each.address, address))
   const [[decimals] = [], balance, symbol] = await Promise.all([
     callWords(probe.at, address, 'decimals()'),
     callWords(probe.at, address, 'balanceOf(address)', address),
-    callText(probe, address, 'symbol()', 20),
+    coin?.symbol ?? callText(probe, address, 'symbol()', 20),
   ])
   return decimals !== undefined && decimals <= 36n && balance
     ? { address, decimals: Number(decimals), symbol: symbol || 'TOKEN' }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readDecimal } from '../../../../bricks/kit'
 import { addressOf } from '../../../../bricks/kit/onchain/fake-chain.fixture'
-import { marketEntry, poolEntry, rateEntry } from '../../../../bricks/sources/entries.fixture'
+import { marketEntry, poolEntry, rateEntry, urlEntry } from '../../../../bricks/sources/entries.fixture'
 import { propose } from './propose'
 
 const found = (entry, price, currency, more = {}) => ({
@@ -18,9 +18,11 @@ const pool = (number, depth, price = '100', quote = 'USD') =>
   found(poolEntry(number, { quote }), price, quote, { depth: readDecimal(depth) })
 const market = (exchange, price = '100', currency = 'USD') => found(marketEntry(exchange), price, currency)
 const rate = () => found(rateEntry(9), '100', 'USD')
-const PRICES = new Map(Object.entries({ USD: '1', USDT: '1', ETH: '2000' }).map(([name, price]) => [name, { price: readDecimal(price) }]))
-const candidatesOf = (all, { listed = [], room = 9, pair = 'TKN/USD' } = {}) =>
-  propose({ listed, address: addressOf(9) }, all, pair, PRICES, room)
+const PRICES = new Map(
+  Object.entries({ USD: '1', USDT: '1', USDC: '1', ETH: '2000' }).map(([name, price]) => [name, { price: readDecimal(price) }]),
+)
+const candidatesOf = (all, { listed = [], listedUrls = [], room = 9, pair = 'TKN/USD' } = {}) =>
+  propose({ listed, listedUrls, address: addressOf(9) }, all, pair, PRICES, room)
 const [DEEP, SECOND] = [pool(1, '100000'), pool(2, '50000')]
 
 it.each([
@@ -35,15 +37,39 @@ it.each([
     {},
     'c1 kraken',
   ],
-  ['three exchanges', [DEEP, ...['kraken', 'gemini', 'bitstamp', 'coinbase'].map((id) => market(id))], {}, 'c1 kraken gemini bitstamp'],
+  [
+    'four exchanges',
+    [DEEP, ...['kraken', 'gemini', 'bitstamp', 'coinbase', 'bitfinex'].map((id) => market(id))],
+    {},
+    'c1 kraken gemini bitstamp coinbase',
+  ],
   ['one exchange of each provider', [DEEP, market('binance'), market('binanceus')], {}, 'c1 binance'],
   [
-    'exchanges in another currency only to reach three',
-    [DEEP, SECOND, market('okx', '100', 'USDT'), market('mexc', '100', 'USDT')],
+    'one pool beside two exchanges, also if they need a conversion',
+    [DEEP, SECOND, market('gate', '100', 'USDT'), market('mexc', '100', 'USDT')],
     {},
-    'c1 c2 okx',
+    'c1 gate mexc',
   ],
-  ['none of those if the list has enough', [DEEP, SECOND, market('okx', '100', 'USDT')], { listed: [marketEntry('kraken')] }, 'c1 c2'],
+  [
+    'exchanges in dollars first, and then those that share a conversion',
+    [DEEP, market('okx', '100', 'USDC'), ...['gate', 'mexc', 'htx'].map((id) => market(id, '100', 'USDT')), market('kraken')],
+    {},
+    'c1 gate mexc htx kraken',
+  ],
+  [
+    'fewer pools than the list has exchanges and APIs',
+    [DEEP, SECOND, pool(3, '20000')],
+    { listed: [marketEntry('kraken')], listedUrls: ['a', 'b'].map((host) => urlEntry(host)) },
+    'c1 c2',
+  ],
+  ['no pool that would end their majority', [DEEP], { listed: [marketEntry('kraken'), marketEntry('gemini'), poolEntry(2)] }, ''],
+  [
+    'a pool whose own address was entered',
+    [pool(9, '5000')],
+    { listed: [marketEntry('kraken'), marketEntry('gemini'), poolEntry(2)] },
+    'c9',
+  ],
+  ['exchanges before pools if room is short', [DEEP, market('kraken'), market('gemini')], { room: 2 }, 'kraken gemini'],
   ['no source twice, but those that it confirms', [DEEP, market('kraken')], { listed: [poolEntry(1)] }, 'kraken'],
   ['no more than the list holds', [DEEP, SECOND], { room: 1 }, 'c1'],
   ['a market before a rate', [rate(), DEEP], {}, 'c1'],

@@ -1,7 +1,7 @@
 import { compareDecimals, type Exact, multiply, readDecimal, splitPair, writeDecimal } from '../../../../bricks/kit'
 import { productOf, quotientOf, toSignificant } from '../../../../bricks/kit/numbers/significant'
-import { isPoolEntry, isRateEntry, providerOfEntry, quoteOfEntry } from '../../../../bricks/kit/sources/entry-traits'
-import { DEFAULT_MAX_SPREAD } from '../../../../bricks/kit/sources/limits'
+import { isChainEntry, isPoolEntry, isRateEntry, providerOfEntry, quoteOfEntry } from '../../../../bricks/kit/sources/entry-traits'
+import { DEFAULT_MAX_SPREAD, MAX_DEFAULT_MIN_PRICES } from '../../../../bricks/kit/sources/limits'
 import { isWithinSpread } from '../../../../bricks/kit/sources/majority'
 import type { Candidate } from './candidate'
 import type { DollarPrice } from './markets'
@@ -11,10 +11,10 @@ import { type Found, isSameAddress, type Probe, showNumber } from './probe'
 const MIN_DOLLARS = readDecimal('1000')
 /** Neither is one with less than this share of the deepest pool’s depth, because two such pools could outvote that one. */
 const MIN_SHARE = readDecimal('0.05')
-/** The most pools, and the most exchanges, that are proposed. */
-const MAX_OF_A_KIND = 3
-/** An exchange whose currency needs another brick is proposed only to reach this many sources. */
-const ENOUGH = 3
+/** With more pools, they could outvote three exchanges. */
+const MAX_POOLS = 3
+/** A run needs three sources at most, so this many exchanges and APIs still write while the chain and one of them are down. */
+const ENOUGH_EXCHANGES = MAX_DEFAULT_MIN_PRICES + 1
 
 interface Priced extends Found {
   /** Its price in the pair’s quote, and its depth in dollars. */
@@ -36,7 +36,7 @@ export function propose(
     .filter(({ depth }) => depth)
     .sort((a, b) => compareDecimals(b.dollars ?? ZERO, a.dollars ?? ZERO) || compareDecimals(b.depth ?? ZERO, a.depth ?? ZERO))
   const others = priced.filter(({ depth }) => !depth)
-  const selected = select(probe, pools, others, quote).slice(0, room)
+  const selected = select(probe, pools, others, quote, room)
   const rank = (each: Priced) => (selected.includes(each) ? 0 : 1)
   return [...pools, ...others]
     .sort((a, b) => rank(a) - rank(b))
@@ -76,7 +76,8 @@ function withWarnings({ listed }: Probe, priced: Priced, quote: string): Priced 
 }
 
 /** Symbols are not unique, so an exchange is selected only if its price is that of the deepest pool. Adds a warning to those that differ. */
-function select({ listed, address }: Probe, pools: readonly Priced[], others: readonly Priced[], quote: string): Priced[] {
+function select(probe: Probe, pools: readonly Priced[], others: readonly Priced[], quote: string, room: number): Priced[] {
+  const { listed, address } = probe
   const usable = (some: readonly Priced[]) => some.filter(({ isDoubtful }) => !isDoubtful)
   const deepest = pools.find(({ dollars }) => dollars && compareDecimals(dollars, MIN_DOLLARS) >= 0) ?? usable(pools)[0]
   const agrees = (each: Priced) =>
@@ -91,17 +92,46 @@ function select({ listed, address }: Probe, pools: readonly Priced[], others: re
   const isDeep = ({ dollars }: Priced) =>
     !dollars || !deepest?.dollars || compareDecimals(dollars, multiply(deepest.dollars, MIN_SHARE)) >= 0
   for (const pool of usable(pools).filter((each) => !isDeep(each))) pool.warnings.push('It is far thinner than the deepest pool.')
-  const chosen = usable(pools).filter(agrees).filter(isDeep).slice(0, MAX_OF_A_KIND)
-  const wired = new Set([quote, ...listed.map(quoteOfEntry), ...chosen.map(({ currency }) => currency)])
-  const agreeing = usable(markets)
-    .filter(agrees)
-    .filter(({ entry }, at, all) => all.findIndex((other) => providerOfEntry(other.entry) === providerOfEntry(entry)) === at)
-  const plain = agreeing.filter(({ currency }) => wired.has(currency)).slice(0, MAX_OF_A_KIND)
-  const missing = Math.max(0, ENOUGH - listed.length - chosen.length - plain.length)
-  const prices = [...chosen, ...plain, ...agreeing.filter(({ currency }) => !wired.has(currency)).slice(0, missing)]
+  const sound = usable(pools).filter(agrees).filter(isDeep)
+  const wired = new Set([...[...listed, ...probe.listedUrls].map(quoteOfEntry), sound[0]?.currency])
+  const offChain = countOffChain(probe)
+  const exchanges = rankExchanges(usable(markets).filter(agrees), quote, wired).slice(
+    0,
+    Math.max(0, Math.min(room, ENOUGH_EXCHANGES - offChain)),
+  )
+  const prices = [...limitPools(probe, sound, offChain + exchanges.length).slice(0, room - exchanges.length), ...exchanges]
   // A rate is proposed only where no market is, or to a list of rates.
   const own = usable(others).filter(({ entry }) => 'contract' in entry && isSameAddress(entry.contract, address))
-  return prices.length === 0 || (own.length > 0 && listed.length > 0 && listed.every(isRateEntry)) ? own : prices
+  return prices.length === 0 || (own.length > 0 && listed.length > 0 && listed.every(isRateEntry)) ? own.slice(0, room) : prices
+}
+
+/** Counts the providers of the list that are exchanges or APIs. */
+const countOffChain = ({ listed, listedUrls }: Probe): number =>
+  new Set([...listed, ...listedUrls].filter((entry) => !isChainEntry(entry)).map(providerOfEntry)).size
+
+/** Returns one exchange of each provider. Those come first that need no further brick to convert their currency, or can share one. */
+function rankExchanges(markets: readonly Priced[], quote: string, wired: ReadonlySet<string | undefined>): Priced[] {
+  function costOf({ currency }: Priced): number {
+    if (currency === quote) return -1
+    return wired.has(currency) ? 0 : 1 / markets.filter((each) => each.currency === currency).length
+  }
+  return markets
+    .toSorted((a, b) => costOf(a) - costOf(b))
+    .filter(({ entry }, at, all) => all.findIndex((other) => providerOfEntry(other.entry) === providerOfEntry(entry)) === at)
+}
+
+/**
+ * Keeps the list’s contracts fewer than its exchanges and APIs, which then reach the unset minimum alone, and cannot be outvoted. A single
+ * exchange is not enough for that, and a pool whose own address was entered is always taken. Adds a warning to the pools that are left out.
+ */
+function limitPools({ listed, address }: Probe, pools: readonly Priced[], exchangeCount: number): Priced[] {
+  const isPasted = pools.some(({ entry }) => isChainEntry(entry) && isSameAddress(entry.contract, address))
+  if (isPasted || exchangeCount < 2) return pools.slice(0, MAX_POOLS)
+  const contracts = listed.filter((entry) => isChainEntry(entry) && !isRateEntry(entry))
+  const count = Math.max(0, Math.min(MAX_POOLS, exchangeCount - 1) - contracts.length)
+  for (const { warnings } of pools.slice(count))
+    warnings.push('It is left out so that exchanges stay the majority, and can write without the chain.')
+  return pools.slice(0, count)
 }
 
 function summarize({ symbols: [base, symbol], price, value, currency, depth, dollars, detail }: Priced, quote: string): string {
