@@ -26,6 +26,7 @@ export const outsideRequestSchema = z.object({
   oauth: z
     .object({ tokenUrl: text, clientId: text, clientSecret: text, fields: z.record(text, text), inBody: z.boolean() })
     .exactOptional(),
+  errorRules: z.object({ expectsJson: z.boolean(), findsErrors: z.boolean(), errorField: text }).exactOptional(),
   hmac: z
     .object({
       key: text,

@@ -1,6 +1,6 @@
 import { type Brick, defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
 import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
-import { columnsOf, JOINS_DIGITS, readsPageNumber } from '../kit/confirmed/describe'
+import { columnsOf, JOINS_DIGITS, RAISED_MARK_NEEDS_CONFIRMING, readsPageNumber, SKIPS_RAISED_DIGITS } from '../kit/confirmed/describe'
 import { openCsv } from '../kit/confirmed/open-csv'
 import { confirmedSchema } from '../kit/confirmed/schema'
 import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
@@ -94,12 +94,12 @@ const replaced: VersionDifference<CsvConfig> = {
       : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
 }
 
-const confirmable = (joinsDigits: boolean) =>
+const confirmable = (digitRules: { joinsDigits?: boolean; checksRaisedDigits?: boolean }) =>
   withConfirmedSource(
     { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] },
     {
       port: 'value',
-      joinsDigits,
+      ...digitRules,
       open: (input, confirmed) => openCsv(documentText(input), confirmed.csv ?? { delimiter: 'comma', headerRow: 1 }, columnsOf(confirmed)),
       execute: readingWith({ ...STRICT_RULES, comparesExactly: true }, read),
       differs: ({ where }) =>
@@ -124,16 +124,17 @@ const outputsRows = ({ column, confirmed }: Record<string, unknown>): boolean =>
 const DROPS_SIGNS =
   'This version drops currency signs, so that ¥5000 among dollars becomes 5000, and takes a pay list that is cut off as complete; version 5 does neither.'
 
-const { earlier = [], ...fourth } = confirmable(true)
-const { execute: readOthers, check } = confirmable(false)
+const { earlier = [], ...fourth } = confirmable({ joinsDigits: true })
+const { execute: readOthers, check } = confirmable({})
+const { execute: readCheckingRaised } = confirmable({ checksRaisedDigits: true })
 
 function riskOf(config: Record<string, unknown>): string | undefined {
   if (outputsRows(config)) return DROPS_SIGNS
-  return readsPageNumber(confirmedSchema.safeParse(config.confirmed).data) ? `This version ${JOINS_DIGITS}; version 5 does not.` : undefined
+  return readsPage(config) ? `This version ${JOINS_DIGITS}; later versions do not. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined
 }
 
 /** Version 5 differs only where it outputs all rows as JSON, or reads a number from a web page. */
-const newest: Brick = {
+const fifth: Brick = {
   ...fourth,
   version: 5,
   ...(check && { check }),
@@ -156,6 +157,20 @@ const newest: Brick = {
     const isEmpty = typeof inputs.value === 'string' && inputs.value.trim() === ''
     return outputsRows(config) && !isEmpty ? readRows(context) : (readOthers?.(context) ?? {})
   },
+}
+
+const readsPage = (config: Record<string, unknown>): boolean => readsPageNumber(confirmedSchema.safeParse(config.confirmed).data)
+const { earlier: beforeFifth = [], ...released } = fifth
+
+/** Version 6 differs only where it reads a number from a web page. */
+const newest: Brick = {
+  ...released,
+  version: 6,
+  earlier: [
+    ...beforeFifth,
+    { ...released, replaced: { differs: (config) => (readsPage(config) ? `This version ${SKIPS_RAISED_DIGITS}. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined) } },
+  ],
+  execute: (context) => (context.config.confirmed?.html ? readCheckingRaised : released.execute)?.(context) ?? {},
 }
 
 export default newest

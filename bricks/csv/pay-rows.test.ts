@@ -64,7 +64,7 @@ it('keeps a damaged row that a filter may have missed, so that it is refused by 
 })
 
 it('warns that version 4 drops signs only where it outputs all rows', () => {
-  const v4 = csv.earlier.at(-1)
+  const v4 = csv.earlier.find(({ version }) => version === 4)
   const [all, one] = [{}, { column: 'amount' }].map((settings) => v4.replaced.differs(v4.config.parse(settings), settings))
   expect([all, one]).toEqual([expect.stringContaining('drops currency signs'), undefined])
 })

@@ -20,3 +20,41 @@ it('leaves out a footnote link, which version 4 still takes for a digit', async 
   const runs = await Promise.all(versions.map((brick) => runBrick(brick, { config, inputs })))
   expect(runs.map(({ outputs }) => outputs)).toEqual([{ value: '1.5' }, { value: '1.54' }])
 })
+
+const fifth = csv.earlier?.find(({ version }) => version === 5)
+const pageConfig = (html = {}) => ({ confirmed: { html: { headerRows: 1, ...html }, value, rows: { take: 'one' } } })
+const readCell = (brick, cell: string, html = {}) =>
+  runBrick(brick, { config: pageConfig(html), inputs: { value: `<table><tr><th>Code<th>Rate<tr><td>USD<td>${cell}</table>` } }).then(
+    ({ outputs }) => outputs.value,
+    ({ code }) => code,
+  )
+
+it.each([
+  '1.62<sup>9</sup>',
+  '1.62 <sup>9</sup>',
+  '<b>1.62</b><sup><i>9</i></sup> €',
+  '1.62<sup>9/10</sup>',
+  '<a href="#a">1.62<sup>9</sup></a>',
+])('refuses the raised digits of %s unless they were confirmed, whereas version 5 leaves them out', async (cell) => {
+  expect(await readCell(csv, cell)).toBe('source_changed')
+  expect(await readCell(csv, cell.replace(' €', ''), { digitsIn: ['(raised)'] })).toBe('1.62')
+  expect(await readCell(fifth, cell.replace(' €', ''))).toBe('1.62')
+})
+
+it.each([
+  '<sup>*</sup>',
+  '<sup>a</sup>',
+  '<sup>[1]</sup>',
+  '<sup><a href="#fn1">1</a></sup>',
+  '<a href="#fn1"><sup>1</sup></a>',
+  '<sup class="footnote">1</sup>',
+])('leaves out %s, which can only be a footnote mark', async (mark) => {
+  expect(await readCell(csv, `1.62${mark}`)).toBe('1.62')
+})
+
+it('version 5 warns of raised digits only if it reads a web page', () => {
+  expect([pageConfig(), { confirmed: { value } }].map((config) => fifth?.replaced?.differs(config, config))).toEqual([
+    expect.stringContaining('raised digit'),
+    undefined,
+  ])
+})

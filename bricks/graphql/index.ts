@@ -25,6 +25,7 @@ import {
   writeJson,
 } from '../kit'
 import { addAccess } from '../kit/access/add-access'
+import { errorRulesOf, withTokenWarning } from '../kit/access/error-rules'
 import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
 import { describeTotalRisk } from '../kit/http/join-pages'
 import { isJsonObject } from '../kit/json/json-fields'
@@ -125,15 +126,15 @@ const thirdVersion = requireExamples(secondVersion, {
 
 const fourthVersion = ignoreEmptyErrors(thirdVersion, queryAllPages)
 
-/** Version 6 writes numbers in plain digits, and reads its fallback as typed text. */
+/** Version 6 writes numbers in plain digits, reads its fallback as typed text, and replaces a token that a body rejects. */
 const sixthVersion = withPlainInputs(
   addAccess(
     { ...fourthVersion, check: ({ config }: { config: GraphqlConfig }) => checkSettings(config, PLAIN_RULES) },
-    { execute: readingWith(PLAIN_RULES, queryAllPages) },
+    { errorRules: () => errorRulesOf(), execute: readingWith(PLAIN_RULES, queryAllPages) },
   ),
 )
 
-export default addPlainDigits<Brick, GraphqlConfig>(addAccess(fourthVersion), () => 'json', sixthVersion)
+export default addPlainDigits<Brick, GraphqlConfig>(withTokenWarning(addAccess(fourthVersion)), () => 'json', sixthVersion)
 
 function checkSettings(config: GraphqlConfig, fallback?: FallbackOptions): ConfigIssue[] {
   return [

@@ -1,5 +1,6 @@
 import { type Brick, requireExamples } from '../kit'
 import { addAccess } from '../kit/access/add-access'
+import { errorRulesOf, withTokenWarning } from '../kit/access/error-rules'
 import { checkCount, checkSettings } from '../kit/fetch/check'
 import type { HttpFetchConfig } from '../kit/fetch/config'
 import { readPages } from '../kit/fetch/pages'
@@ -24,13 +25,18 @@ const v5 = ignoreEmptyErrors(v4, fetcherAt(3, readPages, { readXmlDeclaration: t
 const fetchReply = fetcherAt(3, readPages, { readXmlDeclaration: true, readMetaCharset: true })
 const v6 = addAccess(v5, { followsRedirects: true, execute: ignoreEmptyErrors(v4, fetchReply).execute })
 
-/** Version 7 writes numbers in plain digits, repeats the key of a list, and reads its fallback as typed text. */
+/** Version 7 writes numbers in plain digits, repeats the key of a list, reads its fallback as typed text, and replaces a token that a body rejects. */
 const check: typeof v5.check = ({ config, inputs }) => [
   ...checkSettings(config, inputs.body !== undefined, PLAIN_RULES),
   ...checkCount(config),
 ]
-const v7 = withPlainInputs(addAccess({ ...v5, check }, { followsRedirects: true, execute: readingWith(PLAIN_RULES, fetchReply) }))
+const v7 = withPlainInputs(
+  addAccess(
+    { ...v5, check },
+    { followsRedirects: true, errorRules: ({ config }) => errorRulesOf(config), execute: readingWith(PLAIN_RULES, fetchReply) },
+  ),
+)
 
-const released: Brick = { ...withPagedBodyWarning(v6), earlier: v6.earlier.map(withPagedBodyWarning) }
+const released: Brick = { ...withPagedBodyWarning(withTokenWarning(v6)), earlier: v6.earlier.map(withPagedBodyWarning) }
 
 export default addPlainDigits(released, writingOf, v7)

@@ -1,5 +1,8 @@
 import * as z from 'zod'
+import type { Brick } from '../kit'
 import { addAccess } from '../kit/access/add-access'
+import { receiptRulesOf, withTokenWarning } from '../kit/access/error-rules'
+import { withPlainInputs } from '../kit/json/plain-inputs'
 import { addPlainDigits } from '../kit/releases/plain-digits'
 import { httpSendAt, sendSettings, writingOfBody } from './definition'
 import v1 from './v1'
@@ -25,4 +28,7 @@ const withToggleAt = (version: 2 | 3) => ({
 
 const v4 = addAccess({ ...withToggleAt(3), earlier: [v1, { ...withToggleAt(2), replaced: { differs: () => undefined } }] })
 
-export default addPlainDigits(v4, writingOfBody)
+/** Version 5 writes numbers in plain digits, and replaces a token that a body rejects. */
+const v5 = withPlainInputs(addAccess(withToggleAt(3), { errorRules: ({ config }) => receiptRulesOf(config.ignoreBodyErrors === true) }))
+
+export default addPlainDigits<Brick, Parameters<typeof writingOfBody>[0]>(withTokenWarning(v4), writingOfBody, v5)

@@ -58,6 +58,8 @@ export interface HttpRequest {
   sign?: HttpSignature
   /** OAuth2 client credentials, with which the worker obtains a bearer token. Neither they nor the token request are recorded. */
   oauth?: { tokenUrl: string; clientId: string; clientSecret: string; fields: Record<string, string>; inBody: boolean }
+  /** With `oauth`: how the brick recognises an error in a response’s body. The worker then takes such an error for a rejected token too. */
+  errorRules?: { expectsJson: boolean; findsErrors: boolean; errorField: string }
   /** An HMAC that the worker adds. `text`, `headers` and `query` are templates. */
   hmac?: {
     key: string

@@ -1,4 +1,5 @@
 import { type ExecuteContext, Fault, writeJson } from '../kit'
+import { errorRulesOf } from '../kit/access/error-rules'
 import { withAccess } from '../kit/access/with-access'
 import { readConfirmed } from '../kit/confirmed/read-confirmed'
 import type { Source } from '../kit/confirmed/source'
@@ -59,13 +60,17 @@ export async function readSource(listed: ListedSource, { host, nowMs, config }: 
       itemUses: [confirmed.rows?.take === 'all' ? 'sums' : 'picks'],
       explain: (remark) => remarks.push(remark),
     }
-    const send = senderOf(withAccess(host.http, settings), settings, { readXmlDeclaration: true, readMetaCharset: true })
+    const version = versionOf(config)
+    const http = withAccess(host.http, settings, version >= 3 ? { errorRules: errorRulesOf(settings) } : {})
+    const send = senderOf(http, settings, { readXmlDeclaration: true, readMetaCharset: true })
     const isAhead = awaitsDayOf(listed, config) > 0 && bindTzdata((time: Timestamp) => isAnnounced(time, listed, nowMs, hours))
     const read = bindTzdata((source: Source) => readConfirmed({ ...source, ...(isAhead && { isAhead }) }, confirmed, nowMs))
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)
-    const { value, time, notes } = read(openConfirmed(text, format, confirmed, { joinsDigits: versionOf(config) === 1 }))
+    const { value, time, notes } = read(
+      openConfirmed(text, format, confirmed, { joinsDigits: version === 1, skipsRaisedDigits: version < 3 }),
+    )
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)

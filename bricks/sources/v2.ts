@@ -1,4 +1,6 @@
-import { followsPriceRule, isPoolEntry, mainEntriesOf, minSourcesOf, stablecoinOf, voterOf } from '../kit/sources/entry-traits'
+import { KEEPS_REJECTED_TOKEN } from '../kit/access/error-rules'
+import { RAISED_MARK_NEEDS_CONFIRMING, readsPageNumber, SKIPS_RAISED_DIGITS } from '../kit/confirmed/describe'
+import { followsPriceRule, isPoolEntry, isUrlEntry, mainEntriesOf, minSourcesOf, stablecoinOf, voterOf } from '../kit/sources/entry-traits'
 import { MAX_DEFAULT_MIN_PRICES } from '../kit/sources/limits'
 import { looksLikePrice } from '../kit/sources/looks-like-price'
 import { type SourcesConfig, sourcesConfig } from '../kit/sources/schema'
@@ -33,6 +35,8 @@ export function describeUpgrade(config: SourcesConfig, own: readonly (string | f
   const hasPool = entries.some(isPoolEntry)
   const isPrice = upgradesToPrice(config)
   const needsMany = config.minSources === undefined && minSourcesOf(config) > MAX_DEFAULT_MIN_PRICES
+  const urls = config.sources.filter(isUrlEntry)
+  const readsPage = urls.some(({ confirmed }) => readsPageNumber(confirmed))
   const risks = describeRisks([
     ...own,
     isPrice && spreadRiskOf(config, entries.map(voterOf)),
@@ -40,11 +44,14 @@ export function describeUpgrade(config: SourcesConfig, own: readonly (string | f
     isPrice && stablecoinRiskOf(entries.map(stablecoinOf)),
     hasPool && entries.length > 1 && 'lets one wrong source take the price beyond any that the pools have shown',
     hasPool && 'writes a fall that only thin pools show, which is cheap to fake',
+    readsPage && SKIPS_RAISED_DIGITS,
+    urls.some(({ request }) => request.auth === 'oauth2') && KEEPS_REJECTED_TOKEN,
   ])
   const changes = [
     isPrice && config.pair === undefined && 'The upgrade turns on “Market price”.',
     isPrice && config.outliers !== undefined && 'The newest version ignores “Outlier threshold” for a price.',
     entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
+    readsPage && RAISED_MARK_NEEDS_CONFIRMING,
   ]
   return risks && [risks, ...changes].filter(Boolean).join(' ')
 }

@@ -1,5 +1,5 @@
 // A program that names no reader to `confirmSource` may pass the settings to any version, and only the brick’s function learns which.
-import { withoutFootnoteBar } from '../../bricks/kit/confirmed/joined-digits'
+import { NOT_IN_FOOTNOTES, RAISED_DIGITS, withoutMarkup } from '../../bricks/kit/confirmed/joined-digits'
 import type { Confirmed } from '../../bricks/kit/confirmed/schema'
 
 /** What older versions get in place of the setting `confirmed` that `confirmSource` returned. */
@@ -12,10 +12,10 @@ interface Variants {
 
 /** The last version of each reader that gets a variant. A first reader without a variant of its own gets the older one. */
 const LAST_VERSIONS = new Map([
-  ['json-select', { first: 5, older: 6 }],
-  ['csv', { first: 3, older: 4 }],
-  ['xml', { first: 3, older: 4 }],
-  ['sources', { first: 0, older: 1 }],
+  ['json-select', { first: 5, older: 6, skipsRaised: 0 }],
+  ['csv', { first: 3, older: 4, skipsRaised: 5 }],
+  ['xml', { first: 3, older: 4, skipsRaised: 0 }],
+  ['sources', { first: 0, older: 1, skipsRaised: 2 }],
 ])
 
 const registered = new WeakMap<object, Variants & { original: string }>()
@@ -40,9 +40,10 @@ export function withReaderVariant(id: string, version: number, settings: ReaderS
   const confirmed = settings?.confirmed
   if (!confirmed) return settings
   // This needs no registration, so a stored copy also gives the bundle that it gave in 0.5.0.
-  if (version > last.older) return { ...settings, confirmed: withoutFootnoteBar(confirmed) }
+  const own = version <= last.skipsRaised ? withoutMarkup(confirmed, RAISED_DIGITS) : confirmed
+  if (version > last.older) return { ...settings, confirmed: withoutMarkup(own, NOT_IN_FOOTNOTES) }
   const variants = registered.get(confirmed)
-  if (variants?.original !== JSON.stringify(confirmed)) return settings
+  if (variants?.original !== JSON.stringify(confirmed)) return own === confirmed ? settings : { ...settings, confirmed: own }
   const first = version <= last.first ? variants.first : undefined
-  return { ...settings, confirmed: first ?? variants.older ?? confirmed }
+  return { ...settings, confirmed: first ?? variants.older ?? own }
 }

@@ -30,7 +30,7 @@ export async function compile(workflow: WorkflowSource): Promise<CompileResult> 
  *
  * @example
  * const source = await confirmSource({ response: 'Wallet,Balance\nHot,10\nCold,5\nTotal,15\n' }, { value: 'Balance', take: 'all' })
- * if (source.ok) flow.add('balances', bricks.csv.v5(source.settings, { value: api.text }))
+ * if (source.ok) flow.add('balances', bricks.csv.v6(source.settings, { value: api.text }))
  */
 export async function confirmSource(source: Source, choices: SourceChoices = {}, options: ConfirmOptions = {}): Promise<ConfirmResult> {
   return (await import('./run/confirm-source')).confirmResponse(source, choices, options)

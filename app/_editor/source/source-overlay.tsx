@@ -39,7 +39,7 @@ function ReaderOverlay({ node, refused }: { node: string; refused: boolean | und
         confirmed: reader.confirmed,
         combine: reader.list?.combine,
         sample: sampleOf(graph, node),
-        joinsDigits: readerLimitsOf(reader.node).joinsDigits,
+        limits: readerLimitsOf(reader.node),
       },
     [reader, graph, node],
   )

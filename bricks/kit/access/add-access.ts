@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { Brick } from '../brick'
 import type { Host } from '../host'
 import { checkAccess } from './check-access'
+import type { ErrorRules } from './error-rules'
 import { type AccessSettings, accessSettings, certificateSettings, hmacSettings, oauthSettings, redirectSettings } from './settings'
 import { accessPermissions, withAccess } from './with-access'
 
@@ -11,6 +12,8 @@ type ContextOf<Method extends ((context: never) => unknown) | undefined> = Param
 interface AccessOptions {
   /** Also adds “Redirect hosts”. */
   followsRedirects?: boolean
+  /** Returns how the version recognises an error in a response’s body, after which it replaces an OAuth2 token. */
+  errorRules?: (context: { config: Config; ignoreBodyErrors?: readonly string[] | undefined }) => ErrorRules
   /** Replaces the released `execute`. */
   execute?: Brick['execute']
   /** The values of other settings for which the brick has “Authentication”. */
@@ -20,7 +23,7 @@ interface AccessOptions {
 /** Adds a version to a released brick that has “Authentication”. It differs only by OAuth2, HMAC signatures and client certificates. */
 export function addAccess<Released extends Brick>(
   released: Released,
-  { followsRedirects = false, onlyIf = {}, execute = released.execute }: AccessOptions = {},
+  { followsRedirects = false, onlyIf = {}, errorRules, execute = released.execute }: AccessOptions = {},
 ): Released {
   const { earlier = [], ...last }: Brick = released
   const { effect, config: schema } = last
@@ -31,7 +34,8 @@ export function addAccess<Released extends Brick>(
   const applies = (config: Config) => Object.entries(onlyIf).every(([name, values]) => values.includes(String(config[name])))
   function connect<Context extends { config: Config; host: Pick<Host, 'http'> }>(context: Context): Context {
     if (!applies(context.config)) return context
-    const host = { ...context.host, http: withAccess(context.host.http, context.config, followsRedirects) }
+    const options = { offersRedirects: followsRedirects, errorRules: errorRules?.(context) }
+    const host = { ...context.host, http: withAccess(context.host.http, context.config, options) }
     // A run’s context has getters, which spreading it would lose.
     return new Proxy(context, { get: (target, key) => (key === 'host' ? host : Reflect.get(target, key)) })
   }

@@ -34,9 +34,20 @@ function accessOf(settings: AccessSettings): Pick<HttpRequest, 'oauth' | 'hmac' 
   }
 }
 
-/** Returns a client whose requests use the access settings. With `offersRedirects`, a foreign redirect has a fix that approves its host. */
-export function withAccess(http: Host['http'], settings: AccessSettings, offersRedirects = false): Host['http'] {
-  const access = accessOf(settings)
+interface ClientOptions {
+  /** Gives a foreign redirect a fix that approves its host. */
+  offersRedirects?: boolean
+  /** Set by the versions that replace an OAuth2 token after an error in a response’s body. */
+  errorRules?: HttpRequest['errorRules']
+}
+
+/** Returns a client whose requests use the access settings. */
+export function withAccess(
+  http: Host['http'],
+  settings: AccessSettings,
+  { offersRedirects, errorRules }: ClientOptions = {},
+): Host['http'] {
+  const access = { ...accessOf(settings), ...(errorRules && settings.auth === 'oauth2' && { errorRules }) }
   const approved = access.redirectHosts ?? []
   return {
     async request(request) {

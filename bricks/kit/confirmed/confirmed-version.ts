@@ -46,6 +46,8 @@ interface Reader extends VersionDifference<Record<string, unknown>> {
   execute?: Brick['execute']
   /** Whether all digits in a cell of a web page form its number, whatever their markup. */
   joinsDigits?: boolean
+  /** Whether raised digits after a number are refused, unless they were confirmed. */
+  checksRaisedDigits?: boolean
 }
 
 type Config = Record<string, unknown> & { confirmed?: Confirmed }
@@ -64,7 +66,8 @@ function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean):
   const schema: z.ZodObject = last.config
   const defaults = schema.parse({})
   const names = Object.keys(schema.shape)
-  const { execute = last.execute, joinsDigits = false } = reader
+  const { execute = last.execute, joinsDigits = false, checksRaisedDigits = false } = reader
+  const digitRules = { joinsDigits, skipsRaisedDigits: !checksRaisedDigits }
   return {
     ...last,
     version: last.version + (isFirstVersion ? 1 : 2),
@@ -120,8 +123,7 @@ function confirmedVersion(last: Brick, reader: Reader, isFirstVersion: boolean):
           return { value, ...(confirmed.time && { time }) }
         })
         const { html, jsonInText } = confirmed
-        if (html)
-          return import('./html/open-html').then(({ openHtml }) => read(openHtml(documentText(input), html, confirmed, { joinsDigits })))
+        if (html) return import('./html/open-html').then(({ openHtml }) => read(openHtml(documentText(input), html, confirmed, digitRules)))
         const source = reader.open(input, confirmed)
         return read(jsonInText ? withJsonInText(source) : source)
       } catch (error) {

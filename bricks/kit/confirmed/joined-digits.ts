@@ -7,11 +7,22 @@ import type { Confirmed } from './schema'
  */
 export const NOT_IN_FOOTNOTES = '(not in footnotes)'
 
-/** Removes {@link NOT_IN_FOOTNOTES}, which a version that leaves out footnotes does not need. */
-export function withoutFootnoteBar(confirmed: Confirmed): Confirmed {
-  if (!Array.isArray(confirmed.html?.digitsIn) || !confirmed.html.digitsIn.includes(NOT_IN_FOOTNOTES)) return confirmed
+/** An entry of `html.digitsIn` for raised digits after the number, which the user has confirmed as a footnote mark. */
+export const RAISED_DIGITS = '(raised)'
+
+/** How a version of a brick reads the digits in a cell of a web page, if that differs from the newest version. */
+export interface DigitRules {
+  /** It joins all digits, including those of a footnote link, as CSV 4 and Sources 1 do. */
+  joinsDigits?: boolean | undefined
+  /** It leaves out raised digits even if the confirmed number had none, as versions up to CSV 5 and Sources 2 do. */
+  skipsRaisedDigits?: boolean | undefined
+}
+
+/** Removes an entry of `html.digitsIn` that a version does not need. */
+export function withoutMarkup(confirmed: Confirmed, entry: string): Confirmed {
+  if (!Array.isArray(confirmed.html?.digitsIn) || !confirmed.html.digitsIn.includes(entry)) return confirmed
   const { digitsIn: marked, ...html } = confirmed.html
-  const digitsIn = marked.filter((name) => name !== NOT_IN_FOOTNOTES)
+  const digitsIn = marked.filter((name) => name !== entry)
   return { ...confirmed, html: digitsIn.length > 0 ? { ...html, digitsIn } : html }
 }
 

@@ -2,6 +2,7 @@ import { parseResponse } from '../json-text/parse-response'
 import { documentText } from '../text-fields'
 import { columnsOf } from './describe'
 import { openHtml } from './html/open-html'
+import type { DigitRules } from './joined-digits'
 import { withJsonInText } from './json-in-text'
 import { openCsv } from './open-csv'
 import { openXml } from './open-xml'
@@ -9,13 +10,8 @@ import type { Confirmed } from './schema'
 import type { Source } from './source'
 
 /** Opens a response as it was confirmed. Bricks load this file on demand, because it includes every parser. @throws {Fault} if the text is not in that format. */
-export function openConfirmed(
-  text: string,
-  format: 'json' | 'csv' | 'xml',
-  confirmed: Confirmed,
-  { joinsDigits = false }: { joinsDigits?: boolean | undefined } = {},
-): Source {
-  if (confirmed.html) return openHtml(documentText(text), confirmed.html, confirmed, { joinsDigits })
+export function openConfirmed(text: string, format: 'json' | 'csv' | 'xml', confirmed: Confirmed, rules?: DigitRules): Source {
+  if (confirmed.html) return openHtml(documentText(text), confirmed.html, confirmed, rules)
   if (confirmed.csv) return openCsv(documentText(text), confirmed.csv, columnsOf(confirmed))
   const source = format === 'json' ? { tree: parseResponse(text) } : openXml(documentText(text))
   return confirmed.jsonInText ? withJsonInText(source) : source

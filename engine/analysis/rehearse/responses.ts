@@ -73,6 +73,8 @@ function keyOf(request: HttpRequest): string {
     readMetaCharset: _meta,
     // This option only changes how a failed connection is reported.
     detectMutualTls: _tls,
+    // This option only changes when a token is replaced.
+    errorRules: _errors,
     ...rest
   } = request
   return canonicalJson(rest)

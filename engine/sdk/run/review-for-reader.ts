@@ -25,6 +25,7 @@ export const READERS: Record<NonNullable<ConfirmOptions['reader']>, { format?: S
   'csv.v3': { format: 'csv', successor: 'csv.v4' },
   'csv.v4': { format: 'csv' },
   'csv.v5': { format: 'csv' },
+  'csv.v6': { format: 'csv' },
   'xml.v3': { format: 'xml', successor: 'xml.v4' },
   'xml.v4': { format: 'xml' },
   'sources.v1': {},

@@ -1,5 +1,6 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
 import { columnsOf, findContradiction } from '../../../bricks/kit/confirmed/describe'
+import { RAISED_DIGITS, withoutMarkup } from '../../../bricks/kit/confirmed/joined-digits'
 import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
@@ -67,7 +68,16 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
 export function proposeSource(
   text: string,
   choices: SourceChoices,
-  { nowMs, combine, omitsZoneField = false, isForFirstReaders = false, ignoresAnnounced, joinsDigits, ...context }: ProposalOptions,
+  {
+    nowMs,
+    combine,
+    omitsZoneField = false,
+    isForFirstReaders = false,
+    ignoresAnnounced,
+    joinsDigits,
+    skipsRaisedDigits,
+    ...context
+  }: ProposalOptions,
 ): SourceProposal {
   const proposal: SourceProposal = {
     suggestions: [],
@@ -91,9 +101,10 @@ export function proposeSource(
     proposal.optionalQuestions.push(...askForExtraHour(proposed.time, choices))
     if (response.date && columnsOf(proposed).includes(TITLE_DATE)) reviewTableDate(response.date, choices, proposal)
     proposal.confirmed = validate(proposed, response)
-    const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source
+    const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed, { skipsRaisedDigits }) : response.source
     const { confirmed: replayed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)
-    const confirmed = joinsDigits ? forJoinedDigits(text, replayed, nowMs) : replayed
+    const readable = joinsDigits ? forJoinedDigits(text, replayed, nowMs) : replayed
+    const confirmed = skipsRaisedDigits ? withoutMarkup(readable, RAISED_DIGITS) : readable
     proposal.confirmed = confirmed
     const reading = readConfirmed(source, confirmed, nowMs)
     const cellsOf = (path: string) =>

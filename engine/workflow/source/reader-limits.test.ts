@@ -23,10 +23,20 @@ it('gives Sources 1 no setting that it lacks', () => {
   expect(ahead.map(({ confirmed }) => confirmed?.time?.announced)).toEqual([undefined, 'wait'])
 })
 
+it('says that raised digits are left out, and records them only for a version that refuses others', () => {
+  const proposals = [1, 2, 3].map((version) => proposeCell('1.62<sup>9</sup>', version))
+  expect(proposals.map(({ result, confirmed }) => [result?.value, confirmed?.html?.digitsIn])).toEqual([
+    ['1.62', undefined],
+    ['1.62', undefined],
+    ['1.62', ['(raised)']],
+  ])
+  for (const { doubts } of proposals) expect(doubts.join()).toContain('They are left out')
+})
+
 it.each([
   ['csv', 4, true],
   ['csv', 5, false],
   ['json-select', 1, false],
 ])('%s %i uses an announced value at once, and joins digits: %s', (brick, version, joinsDigits) => {
-  expect(readerLimitsOf({ brick, version })).toEqual({ ignoresAnnounced: true, joinsDigits })
+  expect(readerLimitsOf({ brick, version })).toMatchObject({ ignoresAnnounced: true, joinsDigits })
 })

@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { NOT_IN_FOOTNOTES } from '../../../bricks/kit/confirmed/joined-digits'
+import { type DigitRules, NOT_IN_FOOTNOTES } from '../../../bricks/kit/confirmed/joined-digits'
 import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
@@ -7,17 +7,16 @@ import type { GraphNode } from '../graph/graph'
 import { attempt } from './fields'
 
 /** How the brick that takes a confirmation differs from the newest Sources. Such a brick gets no setting that it would ignore. */
-export interface ReaderLimits {
-  /** It uses a value that is dated ahead at once, as all bricks but Sources 2 do. */
+export interface ReaderLimits extends DigitRules {
+  /** It uses a value that is dated ahead at once, as all bricks do but Sources from version 2 on. */
   ignoresAnnounced?: boolean | undefined
-  /** It joins all digits in a page’s cell, including those of a footnote. */
-  joinsDigits?: boolean | undefined
 }
 
 /** Returns the limits of a Sources brick or a reader, in the version that it has. */
 export const readerLimitsOf = ({ brick, version }: Pick<GraphNode, 'brick' | 'version'>): ReaderLimits => ({
   ignoresAnnounced: brick !== 'sources' || version < 2,
   joinsDigits: (brick === 'sources' && version < 2) || (brick === 'csv' && version < 5),
+  skipsRaisedDigits: (brick === 'sources' && version < 3) || (brick === 'csv' && version < 6),
 })
 
 /** Says how a brick that joins digits would misread a response. Returns undefined if it would read what was confirmed. */

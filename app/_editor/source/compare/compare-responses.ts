@@ -13,7 +13,8 @@ import { columnsIn, keysIn } from '../response/outline'
 import type { Change } from '../response/view'
 
 /** An earlier confirmation of a source, with its response if the workflow stores it. */
-export interface Earlier extends Pick<ConfirmedSource, 'format' | 'confirmed' | 'combine'>, Pick<ReaderLimits, 'joinsDigits'> {
+export interface Earlier extends Pick<ConfirmedSource, 'format' | 'confirmed' | 'combine'> {
+  limits?: ReaderLimits | undefined
   sample: string | undefined
 }
 
@@ -51,11 +52,11 @@ export function compareResponses(earlier: Earlier, text: string, source: Source 
 
 /** Reads the response as a run does, and returns its fault. */
 export function findDeparture(
-  { format, confirmed, joinsDigits }: Pick<Earlier, 'format' | 'confirmed' | 'joinsDigits'>,
+  { format, confirmed, limits }: Pick<Earlier, 'format' | 'confirmed' | 'limits'>,
   text: string,
 ): FaultData | undefined {
   try {
-    readConfirmed(openConfirmed(text, format, confirmed, { joinsDigits }), confirmed, Date.now())
+    readConfirmed(openConfirmed(text, format, confirmed, limits), confirmed, Date.now())
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.toJSON()

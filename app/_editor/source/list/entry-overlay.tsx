@@ -32,7 +32,7 @@ export function EntryOverlay({ node: id, entry, refused }: { node: string; entry
     if (!stored?.confirmed) return undefined
     const source = { ...stored, confirmed: stored.confirmed }
     const recorded = refused && recording ? recordedResponseOf(source, recording) : undefined
-    return { ...source, sample: sampleOf(graph, sampleKeyOf(source)), recorded, joinsDigits: peers?.limits?.joinsDigits }
+    return { ...source, sample: sampleOf(graph, sampleKeyOf(source)), recorded, limits: peers?.limits }
   }, [graph, stored, refused, recording, peers])
   const target = useMemo(() => addressTargetOf(node, entry, peers), [node, entry, peers])
   if (!node) return null

@@ -1,3 +1,4 @@
+import { RAISED_DIGITS } from '../joined-digits'
 import type { PageElement, PageNode } from './parse-page'
 import { attributeOf, visibleText } from './visible-text'
 
@@ -10,7 +11,7 @@ const MAX_PIECES = 100
 /** The text of a cell that holds a number, and the markup that leaves open whether all its digits belong to that number. */
 export interface NumberCell {
   text: string
-  /** One entry for each element at which a run of digits is split, such as `span`, and for each footnote mark that is kept. */
+  /** One entry for each element at which a run of digits is split, such as `span`, for each footnote mark that is kept, and for each run of raised digits that is left out. */
   markup: string[]
 }
 
@@ -25,6 +26,8 @@ const marksFootnote = (element: PageElement): boolean =>
   (element.tagName === 'a' && /#./.test(attributeOf(element, 'href') ?? '')) ||
   FOOTNOTE_NAME.test(`${attributeOf(element, 'class') ?? ''} ${attributeOf(element, 'role') ?? ''}`)
 
+const holdsFootnote = (node: PageNode): boolean => 'tagName' in node && (marksFootnote(node) || node.childNodes.some(holdsFootnote))
+
 function elementsAround(node: PageNode, cell: PageElement): PageElement[] {
   const parent = 'parentNode' in node ? node.parentNode : null
   return parent && parent !== cell && 'tagName' in parent ? [parent, ...elementsAround(parent, cell)] : []
@@ -36,10 +39,12 @@ function elementsAround(node: PageNode, cell: PageElement): PageElement[] {
  */
 export function readNumberCell(cell: PageElement): NumberCell {
   const pieces: Piece[] = []
-  const whole = visibleText(cell, (node, text) => {
+  const marks: PageElement[] = []
+  const addPiece = (node: PageNode, text: string) => {
     if (text.trim() !== '' && pieces.length < MAX_PIECES) pieces.push({ node, text: text.trim(), around: elementsAround(node, cell) })
     return true
-  })
+  }
+  const whole = visibleText(cell, addPiece, (mark) => marks.length < MAX_PIECES && marks.push(mark))
   const firstAt = pieces.findIndex(({ text }) => /\d/.test(text))
   // A link around the whole number also contains its other pieces.
   const isMark = ({ text, around }: Piece, at: number) =>
@@ -55,7 +60,10 @@ export function readNumberCell(cell: PageElement): NumberCell {
     const [opened, closed] = [onlyAround(piece, before), onlyAround(before, piece)]
     return (opened ?? closed)?.tagName ?? []
   })
-  return { text: dropped.size === 0 ? whole : visibleText(cell, (node) => !dropped.has(node)), markup }
+  const isFootnote = (mark: PageElement) =>
+    holdsFootnote(mark) || elementsAround(mark, cell).some((each) => marksFootnote(each) && !pieces[firstAt]?.around.includes(each))
+  const raised = marks.filter((mark) => /^[.,]?\d/.test(visibleText(mark)) && !isFootnote(mark)).map(() => RAISED_DIGITS)
+  return { text: dropped.size === 0 ? whole : visibleText(cell, (node) => !dropped.has(node)), markup: [...markup, ...raised] }
 }
 
 /** Returns the outermost element that contains one piece, but not the other. */
@@ -74,5 +82,8 @@ export const findNewMarkup = (markup: readonly string[], confirmed: readonly str
 const countOf = (names: readonly string[], name: string): number => names.filter((each) => each === name).length
 
 /** Describes an entry of `markup`, after “has”. */
-export const describeMarkup = (name: string): string =>
-  name === FOOTNOTE ? 'digits that look like a footnote mark' : `some of its digits in a separate <${name}>, which may be a footnote mark`
+export function describeMarkup(name: string): string {
+  if (name === RAISED_DIGITS) return 'raised or lowered digits after it, which may be a part of it or a footnote mark'
+  if (name === FOOTNOTE) return 'digits that look like a footnote mark'
+  return `some of its digits in a separate <${name}>, which may be a footnote mark`
+}

@@ -26,9 +26,13 @@ const isUnseen = (element: PageElement): boolean =>
 
 /**
  * Returns the text that a person sees in an element, without raised footnote marks. Digits on different lines never form one number.
- * `keeps` is called with each text node outside those marks, and can leave it out.
+ * `keeps` is called with each text node outside those marks, and can leave it out. `onMark` gets each mark that follows a digit.
  */
-export function visibleText(element: PageElement, keeps?: (node: PageNode, text: string) => boolean): string {
+export function visibleText(
+  element: PageElement,
+  keeps?: (node: PageNode, text: string) => boolean,
+  onMark?: (mark: PageElement) => void,
+): string {
   const parts: string[] = []
   let [tail, isNewLine, isNewElement] = ['', false, false]
   function add(raw: string) {
@@ -59,7 +63,10 @@ export function visibleText(element: PageElement, keeps?: (node: PageNode, text:
         (node.tagName === 'sub' ? /\d$/ : mark.length > 1 ? /(?:^|[^\d.,])\d+(?:[.,]\d{3})*[.,]?$/ : /(?:^|[^\d.,])10$|\d[.,]$/).test(tail)
       if (isPart) add(`^${mark}`)
       else if (/^[-−$€£%]$/.test(mark) || (node.tagName === 'sub' && !/\d ?$/.test(tail))) add(mark)
-      else isNewLine = true
+      else {
+        if (/\d[.,]? ?$/.test(tail)) onMark?.(node)
+        isNewLine = true
+      }
       return
     }
     const cross = () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HttpReply, HttpRequest } from '../../../../bricks/kit'
+import { errorRulesOf, receiptRulesOf } from '../../../../bricks/kit/access/error-rules'
 import type { AccessSettings } from '../../../../bricks/kit/access/settings'
 import { withAccess } from '../../../../bricks/kit/access/with-access'
 import { formsOf } from '../mask-secrets'
@@ -67,6 +68,39 @@ describe('OAuth2', () => {
       expect(await get({ url: `${API}/${revoked}` })).toMatchObject({ status: 200 })
     }
     expect(server.issued).toBe(4)
+  })
+
+  describe('with a brick’s error rules', () => {
+    const ERROR = '{"ok":false,"error":"token_expired"}'
+    const MESSAGE = { method: 'POST', statusOnly: true } as const
+
+    it.each<[string, Partial<HttpReply>, Partial<HttpRequest>, number, number]>([
+      ['an error in a 200', { body: ERROR }, { errorRules: errorRulesOf() }, 2, 2],
+      ['a login page', { body: '<html>Log in</html>' }, { errorRules: errorRulesOf() }, 2, 2],
+      ['a 408', { status: 408 }, { errorRules: errorRulesOf() }, 2, 2],
+      ['a value at the error path', { body: '{"a":{"b":"ended"}}' }, { errorRules: errorRulesOf({ errorField: '$.a.b' }) }, 2, 2],
+      ['an error in the receipt of a message', { body: ERROR }, { ...MESSAGE, errorRules: receiptRulesOf(false) }, 2, 1],
+      ['one that the brick ignores', { body: ERROR }, { ...MESSAGE, errorRules: receiptRulesOf(true) }, 1, 1],
+      ['an error that is used as data', { body: ERROR }, { errorRules: errorRulesOf({ errorBody: 'accept' }) }, 1, 1],
+      ['an empty error field', { body: '{"errors":{"token":[]},"nav":1}' }, { errorRules: errorRulesOf() }, 1, 1],
+      ['a text that was expected', { body: 'a,b' }, { errorRules: errorRulesOf({ expect: 'text' }) }, 1, 1],
+      ['a text in answer to a POST', { body: 'done' }, { method: 'POST', errorRules: errorRulesOf() }, 1, 1],
+      ['a rate limit', { status: 429, body: ERROR }, { errorRules: errorRulesOf() }, 1, 1],
+      ['a server error', { status: 503, body: ERROR }, { errorRules: errorRulesOf() }, 1, 1],
+      ['an error in a 200, for a version without rules', { body: ERROR }, {}, 1, 1],
+    ])('counts tokens and requests after %s', async (_, reply, request, tokens, requests) => {
+      const { server, sent, get } = setUp(OAUTH)
+      server.api = ({ headers }) => (headers.authorization === `Bearer ${tokenAt(1)}` ? reply : { body: '{}' })
+      await get(request)
+      expect([server.issued, sent.filter(({ url }) => url === API).length]).toEqual([tokens, requests])
+    })
+
+    it('backs off from a lasting error in a 200', async () => {
+      const { server, get } = setUp(OAUTH)
+      server.api = () => ({ body: ERROR })
+      for (; server.nowMs < 240_000; server.nowMs += 10_000) await get({ errorRules: errorRulesOf() })
+      expect(server.issued).toBe(2)
+    })
   })
 
   it.each([408, 429, 500, 503])('keeps the token after a %i', async (status) => {

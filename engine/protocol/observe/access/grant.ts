@@ -13,7 +13,7 @@ export interface TokenUse {
   request: string
 }
 
-/** A use of a token that the API answered with a client error. */
+/** A use of a token that the API answered with an error. */
 export interface TokenRefusal extends TokenUse {
   status: number
   /** The deployment or dry run that was refused. */

@@ -5,6 +5,7 @@ import { canonicalJson, Fault, type HttpReply, type HttpRequest, hostOf, truncat
 import { formatQuery, parseQuery } from '../../../../bricks/kit/standards/url/query'
 import { base64 } from '../base64'
 import type { Token, TokenRefusal } from './grant'
+import { mayRejectToken } from './rejects-token'
 import type { Session } from './session'
 
 type Oauth = NonNullable<HttpRequest['oauth']>
@@ -31,9 +32,6 @@ const replySchema = z
 
 const hashOf = (parts: unknown[]): string => bytesToHex(sha256(utf8ToBytes(canonicalJson(parts))))
 
-/** APIs report an ended token with various client errors. A timeout or a rate limit says nothing about the token. */
-const mayRefuseToken = (status: number): boolean => status >= 400 && status < 500 && status !== 408 && status !== 429
-
 /**
  * Sends a request with an access token of the client credentials grant (RFC 6749, section 4.4). A refused token is replaced, unless renewals
  * are backing off, and the request is sent once more. One with effects is repeated only after a 401, the one status that rules out that
@@ -52,20 +50,21 @@ export async function sendWithToken(request: HttpRequest, oauth: Oauth, session:
   async function sendWith(token: string) {
     session.conceal(token)
     const reply = await session.send({ ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } })
-    if (reply.status < 400) session.tokens.accept(credentials, { token, request: requestHash })
-    return reply
+    const isRejected = mayRejectToken(request, reply)
+    if (reply.status < 400 && !isRejected) session.tokens.accept(credentials, { token, request: requestHash })
+    return { reply, isRejected }
   }
 
   const token = await obtain()
-  const reply = await sendWith(token)
+  const { reply, isRejected } = await sendWith(token)
   const { status } = reply
-  if (!mayRefuseToken(status)) return reply
+  if (!isRejected) return reply
   const next = await obtain({ token, request: requestHash, status, hasEffects }).catch((error: unknown) => {
     // Another status may have nothing to do with the token, so a failed renewal must not hide the API’s answer.
     if (status === 401) throw error
     return token
   })
-  return next === token || (hasEffects && status !== 401) ? reply : sendWith(next)
+  return next === token || (hasEffects && status !== 401) ? reply : (await sendWith(next)).reply
 }
 
 async function requestToken({ certificate, timeoutMs }: HttpRequest, oauth: Oauth, session: Session): Promise<Token> {

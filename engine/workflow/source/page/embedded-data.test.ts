@@ -11,7 +11,7 @@ describe('a table in a web page', () => {
   it.each([
     '<b>605</b>.<i>53</i>',
     '&nbsp;605&#46;53',
-    '605.53<sup>1</sup>',
+    '605.53<sup>a</sup>',
     '<span style="display: none">9</span>605.53',
     '<del>604.1</del> 605.53',
     '605.53<td hidden>1',
@@ -25,6 +25,7 @@ describe('a table in a web page', () => {
     '<div>605</div><div>530</div>',
     '<b>605</b> <b>530</b>',
     '605<sup>53</sup>',
+    '605.53<sup>1</sup>',
     '10<sup>3</sup>',
     '0.0<sub>5</sub>12',
     '1<td>605.53',

@@ -2,6 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import { columnsOf } from '../../../../bricks/kit/confirmed/describe'
 import { describeMarkup, findNewMarkup } from '../../../../bricks/kit/confirmed/html/number-cell'
 import { fitsTable, headerOf, openTable } from '../../../../bricks/kit/confirmed/html/open-html'
+import { RAISED_DIGITS } from '../../../../bricks/kit/confirmed/joined-digits'
 import { stepsOf } from '../../../../bricks/kit/confirmed/path'
 import type { Confirmed, ConfirmedHtml } from '../../../../bricks/kit/confirmed/schema'
 import { datesIn, TITLE_DATE } from '../../../../bricks/kit/confirmed/titles'
@@ -83,7 +84,10 @@ export function withDigitMarkup(
   const digitsIn: string[] = []
   for (const markup of read.map(markupAt))
     for (let name = findNewMarkup(markup, digitsIn); name; name = findNewMarkup(markup, digitsIn)) digitsIn.push(name)
-  if (!digitsIn[0]) return html
-  doubts.push(`The number has ${describeMarkup(digitsIn[0])}. Check that all its digits belong to it.`)
+  if (digitsIn.length === 0) return html
+  const split = digitsIn.find((name) => name !== RAISED_DIGITS)
+  if (split) doubts.push(`The number has ${describeMarkup(split)}. Check that all its digits belong to it.`)
+  if (digitsIn.includes(RAISED_DIGITS))
+    doubts.push(`The number has ${describeMarkup(RAISED_DIGITS)}. They are left out, so use another source if they belong to it.`)
   return { ...html, digitsIn }
 }
