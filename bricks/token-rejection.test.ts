@@ -17,7 +17,15 @@ async function rulesSentBy(brick, config) {
     sent.push(request)
     return { body: '{"data":{"nav":1}}' }
   })
-  const context = { config: brick.config.parse(config), inputs: {}, host: { http }, deployment: 'd', run: 'r', idempotencyKey: 'key', nowMs: 0 }
+  const context = {
+    config: brick.config.parse(config),
+    inputs: {},
+    host: { http },
+    deployment: 'd',
+    run: 'r',
+    idempotencyKey: 'key',
+    nowMs: 0,
+  }
   await (brick.effect ? brick.effect.perform(context) : runBrick(brick, { config, http }))
   return sent[0].errorRules
 }

@@ -168,7 +168,12 @@ const newest: Brick = {
   version: 6,
   earlier: [
     ...beforeFifth,
-    { ...released, replaced: { differs: (config) => (readsPage(config) ? `This version ${SKIPS_RAISED_DIGITS}. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined) } },
+    {
+      ...released,
+      replaced: {
+        differs: (config) => (readsPage(config) ? `This version ${SKIPS_RAISED_DIGITS}. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined),
+      },
+    },
   ],
   execute: (context) => (context.config.confirmed?.html ? readCheckingRaised : released.execute)?.(context) ?? {},
 }

@@ -105,11 +105,13 @@ export function compareSources<Each extends Vote>(quotes: readonly Each[], rules
   })
 }
 
-/** No percentage spans values that reach zero. */
+/** No percentage spans values that reach zero, and small values of one sign may be on their way there. */
 function widerSetting(sorted: readonly Vote[], mayBeApart: boolean): string {
   const signs = sorted.map(({ amount }) => readDecimal(amount).coefficient)
   if (signs.some((each) => each <= 0n) && signs.some((each) => each >= 0n)) return 'set “Absolute spread”, which is for values near zero'
-  return `raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”`
+  const raise = `raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”`
+  const isSmall = sorted.some(({ amount }) => Math.abs(Number(amount)) < 1)
+  return isSmall ? `${raise}. For values that can come near zero, Sources has “Absolute spread”` : raise
 }
 
 /** Returns the wider of the two spreads. A max spread of 0 asks for equal values, such as a score, so the limit does not widen it. */
