@@ -2,6 +2,7 @@ import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPai
 import { ask } from '../kit/exchanges/ask'
 import { maxSourceBytes, type Source } from '../kit/exchanges/market-source'
 import { noteKeyOf } from '../kit/sources/note-key'
+import { impliedSpreadLimit } from '../kit/sources/spread-limit'
 import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, aggregateRate, combine } from './aggregate-leg'
@@ -61,6 +62,8 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       endpoints: (config) => everySource(config, currentMarkets),
       redundancy: (config) => ({ minSources: minMarketsOf(config) }),
       followsPriceRule: (config) => version >= 6 && isPositivePrice(config),
+      impliedLimits: (config) =>
+        version >= 6 ? { minSources: minMarketsOf(config), spreadLimit: impliedSpreadLimit(isPositivePrice(config)) } : {},
     },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)
@@ -80,7 +83,8 @@ export const definePriceOracle = (version: MarketContext['version']) => {
     codes: {
       sources_disagree: {
         title: 'The sources disagree',
-        cause: 'No majority of the prices is within “Max spread” of each other, so there is no way to tell which price is right.',
+        cause:
+          'Two sources are further apart than “Max spread”, or more sources are evenly split or have no majority within “Spread limit”.',
         remedy:
           'Correct or remove the source that is wrong, or add one to break the tie. Raise “Max spread” only if the difference is normal.',
       },

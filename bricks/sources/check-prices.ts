@@ -102,7 +102,7 @@ export const PRICE_CODES = {
   },
   pool_too_thin: {
     title: 'A pool is too thin',
-    cause: 'A trade below “Min depth” moves its price by 2 %, now or during the window. It can only confirm other sources or show a fall.',
+    cause: 'A trade below “Min depth” moves its price by 2 %, now or during the window. It can only confirm the price of other sources.',
     remedy: 'Add a deeper pool or an exchange, if the liquidity does not return.',
   },
   pool_empty: {

@@ -3,7 +3,7 @@ import { fieldName } from '../kit/confirmed/describe'
 import { describeIdle } from '../kit/hours/describe'
 import { averagingLagOf, describeBounds } from '../kit/onchain/bounds'
 import { refuseOutOfRange, refuseOutside } from '../kit/sources/check-guards'
-import { countProviders } from '../kit/sources/compare'
+import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
 import { describeEntry } from '../kit/sources/describe-entry'
 import {
   followsPriceRule,
@@ -18,6 +18,7 @@ import {
 } from '../kit/sources/entry-traits'
 import { describeSpread } from '../kit/sources/majority'
 import { type SourcesConfig, sourcesConfig, sourcesConfigV1, sourcesConfigV2 } from '../kit/sources/schema'
+import { impliedSpreadLimit } from '../kit/sources/spread-limit'
 import { asWarning, splitReason } from '../kit/warning'
 import { aggregate } from './aggregate'
 import { checkSources, unitOf } from './check'
@@ -74,6 +75,10 @@ export const defineSources = (version: Version) =>
       refuseAmount,
       redundancy: (config) => ({ minSources: minSourcesOf(config) }),
       followsPriceRule,
+      impliedLimits: (config) => ({
+        minSources: minSourcesOf(config),
+        ...(version >= 3 && { spreadLimit: impliedSpreadLimit(followsPriceRule(config)) }),
+      }),
       endpoints: endpointsOf,
       averagingLagMs: averagingLagOf,
       bounds: describeBounds,
@@ -85,10 +90,7 @@ export const defineSources = (version: Version) =>
       return `read ${valueName(config)} from ${first && !second ? (isUrlEntry(first) ? hostOf(first.request.url) : first.name) : `${config.sources.length} sources`}`
     },
     editor: {
-      subtitle: (config) =>
-        config.sources.length > 1
-          ? `${minSourcesOf(config)} of ${mainEntriesOf(config.sources).length} within ${describeSpread(config)}`
-          : config.name,
+      subtitle,
       rows: ({ sources }) =>
         sources.map((entry) => ({ label: entry.name, value: describeEntry(entry), note: noteKeyOfEntry(entry, sources) })),
     },
@@ -107,7 +109,7 @@ export const defineSources = (version: Version) =>
       },
       sources_apart: {
         title: 'The sources are far apart',
-        cause: 'The values are outside “Max spread” but within “Spread limit”, as in a crash or depeg. Their median is still used.',
+        cause: 'The values are further apart than “Max spread”, as in a crash or depeg. Their median is still used.',
         remedy: 'Compare the value with the markets. Correct a source that is wrong, or raise “Max spread” if the difference is normal.',
       },
       outliers_unused: {
@@ -167,6 +169,14 @@ function refuseAmount(config: SourcesConfig, amount: string) {
     return refuseOutOfRange(amount, guards) ?? (surprise && countProviders(sources.map(voterOf)) === 1 ? surprise : [])
   })
   return sources.length - faults.length < minSourcesOf(config) ? faults[0] : undefined
+}
+
+/** Three providers of a price may be far apart, so its card names no spread. */
+function subtitle(config: SourcesConfig): string {
+  if (config.sources.length <= 1) return config.name
+  const entries = mainEntriesOf(config.sources)
+  const mayBeApart = followsPriceRule(config) && countProviders(entries.map(voterOf)) >= MIN_PROVIDERS_APART
+  return `${minSourcesOf(config)} of ${entries.length} ${mayBeApart ? 'must answer' : `within ${describeSpread(config)}`}`
 }
 
 function valueName({ name, pair, sources: [first] }: SourcesConfig): string {

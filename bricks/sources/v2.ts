@@ -48,7 +48,7 @@ export function describeUpgrade(config: SourcesConfig, own: readonly (string | f
     urls.some(({ request }) => request.auth === 'oauth2') && KEEPS_REJECTED_TOKEN,
   ])
   const changes = [
-    isPrice && config.pair === undefined && 'The upgrade turns on “Market price”.',
+    isPrice && config.pair === undefined && 'The upgrade turns on “Market price”, which is `"isPrice": true` in a workflow file.',
     isPrice && config.outliers !== undefined && 'The newest version ignores “Outlier threshold” for a price.',
     entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
     readsPage && RAISED_MARK_NEEDS_CONFIRMING,

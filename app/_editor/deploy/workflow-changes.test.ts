@@ -39,3 +39,11 @@ it('ignores the name, the layout and the summary', () => {
   const nodes = running.nodes.map((node) => ({ ...node, position: { x: 1, y: 1 } }))
   expect(listWorkflowChanges(running, { ...running, name: 'Other', nodes, meta: { ...running.meta, summary: 'x' } }, catalogue)).toEqual([])
 })
+
+it('shows the limits that apply after an upgrade leaves them unset', () => {
+  const old = { ...running, nodes: running.nodes.map((node) => (node.brick === 'price-oracle' ? { ...node, version: 5 } : node)) }
+  expect(listWorkflowChanges(old, running, catalogue).flatMap(({ settings }) => settings)).toMatchObject([
+    { path: ['Min sources'], after: '3\u00a0markets (default)' },
+    { path: ['Spread limit'], before: '25\u00a0%', after: '200\u00a0% (default)' },
+  ])
+})

@@ -3,7 +3,9 @@ import { formatDuration } from '@/bricks/kit'
 import { describeSelection, describeTexts } from '@/bricks/kit/confirmed/describe'
 import { describeEntry } from '@/bricks/kit/sources/describe-entry'
 import { isPoolEntry, isRateEntry } from '@/bricks/kit/sources/entry-traits'
+import { minSourcesOfNode } from '@/bricks/kit/sources/node-minimum'
 import type { PriceEntry } from '@/bricks/kit/sources/price-entries'
+import { sourceEntrySchema } from '@/bricks/kit/sources/schema'
 import { type Graph, type GraphNode, valueAt, visible } from '@/engine/core'
 import { type ConfirmedSource, defaultMinSources, givesNumber, rangeOf, sourcesIn } from '@/engine/workflow/source'
 import { describeDistance, peersOf } from '../source/list/peers'
@@ -56,8 +58,11 @@ export function countCompared({ config }: GraphNode): number {
 }
 
 /** Returns how many sources of a Sources brick must answer. */
-export const minSourcesIn = (node: GraphNode): number =>
-  typeof node.config.minSources === 'number' ? node.config.minSources : defaultMinSources(countCompared(node))
+export function minSourcesIn(node: GraphNode): number {
+  if (typeof node.config.minSources === 'number') return node.config.minSources
+  const entries = sourceEntrySchema.array().safeParse(node.config.sources).data
+  return entries ? minSourcesOfNode(node, entries) : defaultMinSources(countCompared(node))
+}
 
 /** Warns if the confirmed responses gave very different values, or if enough sources lack the condition to write without it. */
 export function warnAboutSources(graph: Graph, node: GraphNode): string[] {

@@ -79,12 +79,12 @@ function placeSeals(before: readonly Seal[] = [], after: readonly Seal[] = []): 
 
 function placeInBrick(difference: Difference, id: string, running: SignedVersion, next: SignedVersion, catalogue: Catalogue): Placed {
   const [old, step] = [running, next].map(({ bundle }) => bundle.content.plan.steps.find((one) => one.id === id))
-  const { brick, version } = step ?? old ?? { brick: id, version: 0 }
+  const { brick, version, config } = step ?? old ?? { brick: id, version: 0, config: {} }
   const sign = signOf(old, step)
   const text = texts.brick(findBrick(catalogue, brick, version)?.title ?? brick, id, sign)
   const [field, ...inner] = difference.path.slice(2)
   if (field === 'config' && inner.length > 0)
-    return { group: 'bricks', sign, text, settings: labelSettings(valuesOf(difference, inner), { brick, version }, catalogue) }
+    return { group: 'bricks', sign, text, settings: labelSettings(valuesOf(difference, inner), { brick, version, config }, catalogue) }
   const [port] = inner
   if (field === 'inputs' && port !== undefined) {
     const [before, after] = [old, step].map((one) => one?.inputs[port]).map((from) => from && `${from.node} › ${from.port}`)

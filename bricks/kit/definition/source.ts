@@ -62,8 +62,10 @@ export interface SourceTraits<Config> {
    * with each endpoint’s amount or error code, and with the code for which it rejects an input. Lost sources are found from these notes.
    */
   redundancy?(config: Config): { minSources?: number } | undefined
-  /** Set if the brick compares its sources: whether it does so by the price rule, which decides what an unset “Spread limit” means. */
+  /** Set if the brick compares its sources: whether it does so by the price rule. */
   followsPriceRule?(config: Config): boolean
+  /** The limits that apply while they are unset. They depend on other settings, so the schema has no default for them. */
+  impliedLimits?(config: Config): Readonly<Record<string, string | number>>
   /** For bricks that limit their `value` to a range: the fault that they give if every source reports this amount. A backtest uses it. */
   refuseAmount?(config: Config, amount: string): Fault | undefined
   /**

@@ -1,5 +1,5 @@
 import { decimalSetting } from '../settings'
-import { DEFAULT_SPREAD_LIMIT } from './limits'
+import { DEFAULT_SPREAD_LIMIT, PRICE_SPREAD_LIMIT } from './limits'
 
 const META = {
   title: 'Spread limit',
@@ -17,3 +17,6 @@ export const spreadLimitSetting = () =>
 
 /** The same setting in Sources 2 and Price oracle 5, where prices have no default of their own. */
 export const fixedSpreadLimitSetting = () => decimalSetting().default(DEFAULT_SPREAD_LIMIT).meta(META)
+
+/** Returns the spread limit that applies while the setting is unset. */
+export const impliedSpreadLimit = (isPrice: boolean): string => (isPrice ? PRICE_SPREAD_LIMIT : DEFAULT_SPREAD_LIMIT)

@@ -17,3 +17,11 @@ it('shows each changed setting of each source', () => {
     expect.stringContaining('.sources["API 1"].request.url: "https://b.example/gold" → "https://b.example/silver"'),
   ])
 })
+
+it('shows the limit that applies after an upgrade leaves it unset', () => {
+  const at = (version: number) => {
+    const nodes = example.nodes.map((node) => (node.brick === 'sources' ? { ...node, version } : node))
+    return { name: 'Gold', bundle: scheduledBundleOf({ ...example, nodes }), terms: termsOf(taskOf('named')) }
+  }
+  expect(listChanges(at(2), at(3)).map(formatChange)).toContain('~ setting    sources.spreadLimit: "25" → "200" (default)')
+})

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { canonicalJson, truncate } from '../../../bricks/kit'
 import { traitsOf } from '../../../bricks/kit/chains/chain-id'
 import { formatAccount } from '../../../bricks/kit/chains/ss58'
+import { withImpliedLimits } from '../../analysis/consequences/implied-limits'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { enclaveEntries } from '../../protocol/deploy/enclave-terms'
 import { generationOf } from '../../protocol/deploy/terms'
@@ -52,6 +53,12 @@ export function listChanges(running: Version | undefined, next: Version): Change
     for (const [kind, subject, value] of version ? entriesOf(version) : []) {
       const key = `${kind} ${subject}`
       changes.set(key, { kind, subject, before: null, after: null, ...changes.get(key), [side]: value })
+    }
+  // A limit that becomes unset is not removed, as in the upgrade of a brick whose default has changed.
+  for (const step of next.bundle.content.plan.steps)
+    for (const [key, value] of Object.entries(withImpliedLimits(step).config)) {
+      const change = changes.get(`setting ${step.id}.${key}`)
+      if (change?.after === null && !(key in step.config)) change.after = `${canonicalJson(value)} (default)`
     }
   // The settings and wires of a removed brick go with it. Those of a first version would only repeat the file.
   const kept = new Set(running ? next.bundle.content.plan.steps.map(({ id }) => id) : [])
