@@ -17,7 +17,7 @@ const STAGES = [
     'protocol/health',
     'protocol/sealing',
   ],
-  ...['analysis/dry-run', 'analysis/offences', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse', 'analysis/timing'],
+  ...['analysis/dry-run', 'analysis/offences', 'analysis/timing', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],
   'analysis/consequences',
   'analysis/exact-call',
 ]

@@ -1,6 +1,7 @@
 import { defineBrick, type ExecuteContext, hadRule, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
 import { ask } from '../kit/exchanges/ask'
 import { maxSourceBytes, type Source } from '../kit/exchanges/market-source'
+import { crashStopsOfMarkets } from '../kit/sources/crash-stops'
 import { noteKeyOf } from '../kit/sources/note-key'
 import { impliedSpreadLimit } from '../kit/sources/spread-limit'
 import { readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
@@ -64,6 +65,7 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       followsPriceRule: (config) => version >= 6 && isPositivePrice(config),
       impliedLimits: (config) =>
         version >= 6 ? { minSources: minMarketsOf(config), spreadLimit: impliedSpreadLimit(isPositivePrice(config)) } : {},
+      crashStops: (config) => crashStopsOfMarkets(config, legsOf(config, currentMarkets), version),
     },
     limits(config) {
       const requests = everySource(config, currentMarkets).length * (config.retries + 1)

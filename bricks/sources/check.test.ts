@@ -4,6 +4,7 @@ import { addressOf } from '../kit/onchain/fake-chain.fixture'
 import brick from '.'
 import { feedEntry as feed, marketEntry as market, poolEntry as pool, rateEntry as rate, urlEntry as url } from './entries.fixture'
 import v1 from './v1'
+import v2 from './v2'
 
 const configOf = (sources, settings = {}) => brick.config.parse({ pair: 'TKN/USD', sources, ...settings })
 const base = (more) => ({ baseToken: { ...pool(1).baseToken, ...more } })
@@ -84,6 +85,7 @@ describe('the deploy sheet', () => {
     ['half of the sources', [pool(1), url('a')], {}, undefined],
     ['a pool that suffices alone', [pool(1), url('a'), url('b')], { minSources: 1 }, 30],
     ['a majority of pools', [pool(1), pool(2, { windowMs: 3_600_000 }), url('a')], { minSources: 3 }, 60],
+    ['pools beside three exchanges', [pool(1), pool(2), pool(3), url('a'), url('b'), url('c')], {}, undefined],
     ['a Curve pool', [curve({ averageMs: 600_000 })], {}, 30],
   ])('states the lag of %s', (_, sources, settings, minutes) => {
     expect(averagingLagOf(configOf(sources, settings))).toBe(minutes && minutes * 60_000)
@@ -107,6 +109,14 @@ describe('the deploy sheet', () => {
   ])('states what can move the price of %s', (_, sources, settings, claims) => {
     const bounds = describeBounds(configOf(sources, settings), 0)
     expect(bounds.map((sentence) => CLAIMS.find((claim) => sentence.startsWith(claim)))).toEqual(claims)
+  })
+
+  it('states that version 2 goes beyond the pools, and lags behind them even with three exchanges', () => {
+    const settings = { pair: 'TKN/USD', sources: [pool(1), pool(2), pool(3), pool(4), url('a'), url('b'), url('c')] }
+    const [earlier, newest] = [v2.config.parse(settings), brick.config.parse(settings)]
+    expect(describeBounds(earlier, 0).at(-1)).toContain('another 25\u00a0% beyond their latest price')
+    expect(describeBounds(newest, 0).join(' ')).toMatch(/have shown\. Pools cause no lag/)
+    expect([earlier, newest].map(averagingLagOf)).toEqual([1_800_000, undefined])
   })
 
   it('states the bound of the pool that is easiest to move', () => {

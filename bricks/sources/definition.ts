@@ -4,6 +4,7 @@ import { describeIdle } from '../kit/hours/describe'
 import { averagingLagOf, describeBounds } from '../kit/onchain/bounds'
 import { refuseOutOfRange, refuseOutside } from '../kit/sources/check-guards'
 import { countProviders, MIN_PROVIDERS_APART } from '../kit/sources/compare'
+import { crashStopsOfSources } from '../kit/sources/crash-stops'
 import { describeEntry } from '../kit/sources/describe-entry'
 import {
   followsPriceRule,
@@ -82,6 +83,7 @@ export const defineSources = (version: Version) =>
       endpoints: endpointsOf,
       averagingLagMs: averagingLagOf,
       bounds: describeBounds,
+      crashStops: crashStopsOfSources,
     },
     flow: { valueRanges },
     data: { outputName: valueName },

@@ -149,7 +149,7 @@ export interface StressResult {
     lost?: string
     /** The brick that writes. */
     node: string
-    /** `followed` is written by the first run, and `late` within `delayMs` of it. `held` waits for a release. */
+    /** `followed` is written by the first run, and `late` within `delayMs`, which counts a market price’s slow schedule. `held` waits for a release. */
     outcome: 'followed' | 'late' | 'held' | 'missed'
     /** What the chain holds in the end. */
     value: string

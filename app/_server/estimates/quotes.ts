@@ -11,7 +11,7 @@ import {
   quorumOfTerms,
   readBundle,
 } from '@/engine/core'
-import { checkTokenDecimals, deliveryGasOf } from '@/engine/server'
+import { checkTokenDecimals, crashWarnings, deliveryGasOf } from '@/engine/server'
 import { compareBundles } from '../bundles/compare-bundles'
 import { compareFeeds } from '../bundles/compare-feeds'
 import { bundleToDeploy } from '../bundles/compile'
@@ -170,7 +170,7 @@ export async function quote(
   ])
   const replaced = running ? { content: running.bundle.content, terms: running.terms } : undefined
   const [stored] = (await findConsumers(database(), deployment ? [deployment] : [])).values()
-  const general = termsWarnings({ content, terms }, replaced, chainFacts)
+  const general = [...termsWarnings({ content, terms }, replaced, chainFacts), ...crashWarnings(content.plan.steps, catalogue)]
   const warnings = [
     ...withConsumerWarnings(general, { content, terms, consumer }, replaced && { ...replaced, consumer: stored }, views),
     ...(await readFinalityWarnings(content, terms)),

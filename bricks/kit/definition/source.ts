@@ -27,6 +27,17 @@ export interface SourceIdentity {
   subject?: string | undefined
 }
 
+/** One reason why a list of market prices would give no value in a crash. */
+export interface CrashStop {
+  /** Identifies the reason and its figures, whatever the wording is. */
+  key: string
+  /** The pair or the name of the price. */
+  subject: string
+  /** Follows the subject in a sentence, as in “has only pools as sources”. */
+  reason: string
+  remedy: string
+}
+
 /** What a brick reads from the outside. The compiler’s checks, stress tests and source health use it. */
 export interface SourceTraits<Config> {
   /** Declared by every brick that can be one of several sources of a number, so that the compiler can warn if they are never compared. */
@@ -87,6 +98,11 @@ export interface SourceTraits<Config> {
   averagingLagMs?(config: Config): number | undefined
   /** Sentences for the deploy sheet that say how far an attacker can move the value. */
   bounds?(config: Config, nowMs: number): string[]
+  /**
+   * Why the brick would give no value in a crash, or undefined if its value is no market price. The deploy sheet and a consumer’s check
+   * warn of each reason. The stress test and that check also count the schedule’s delay for every market price.
+   */
+  crashStops?(config: Config): CrashStop[] | undefined
   /** For a trigger whose events need a proof: how long after an event its proof is usually published. */
   proofDelayMs?: number
   /** Whether the brick reads its chain as of the trigger’s time, however long the run has waited, unless its input `at` gives another. */

@@ -1,6 +1,17 @@
 import { writeDecimal } from '../numbers/decimal'
 import { toSignificant } from '../numbers/significant'
-import { isMixed, isPoolEntry, isRateEntry, mainEntriesOf, minimumOfList, otherQuotesOf, providerOfEntry } from '../sources/entry-traits'
+import { countProviders, MIN_PROVIDERS_APART } from '../sources/compare'
+import {
+  followsPriceRule,
+  isMixed,
+  isPoolEntry,
+  isRateEntry,
+  mainEntriesOf,
+  minimumOfList,
+  otherQuotesOf,
+  versionOf,
+  voterOf,
+} from '../sources/entry-traits'
 import { describeSpread } from '../sources/majority'
 import type { CurveEntry, PoolEntry, RateEntry } from '../sources/price-entries'
 import type { SourceEntry, SourcesConfig } from '../sources/schema'
@@ -24,15 +35,23 @@ const lagOf = (pool: Pool): number => (pool.kind === 'pool' ? pool.windowMs : 3 
 
 const neededOf = (config: SourcesConfig): number => minimumOfList(config).needed
 
-/** Returns how long the value takes to follow a move, if averages can decide it. */
-export function averagingLagOf(config: SourcesConfig): number | undefined {
+const countOf = (entries: readonly SourceEntry[]): number => countProviders(entries.map(voterOf))
+
+/** Returns the lag of a list’s pools if they are most of its sources, or enough without the others. */
+function decidingLagOf(config: SourcesConfig): number | undefined {
   const entries = mainEntriesOf(config.sources)
-  const count = (some: readonly SourceEntry[]) => new Set(some.map(providerOfEntry)).size
   const pools = entries.filter(isPoolEntry)
-  return pools.length > 0 && (2 * count(pools) > count(entries) || count(pools) >= neededOf(config))
-    ? Math.max(...pools.map(lagOf))
-    : undefined
+  const canDecide = 2 * countOf(pools) > countOf(entries) || countOf(pools) >= neededOf(config)
+  return pools.length > 0 && canDecide ? Math.max(...pools.map(lagOf)) : undefined
 }
+
+/** Whether the price is the median of the exchanges and APIs while they answer. */
+const areExchangesEnough = (config: SourcesConfig): boolean =>
+  followsPriceRule(config) && countOf(config.sources.filter((entry) => !isPoolEntry(entry))) >= MIN_PROVIDERS_APART
+
+/** Returns how long the value takes to follow a move, if averages can decide it. */
+export const averagingLagOf = (config: SourcesConfig): number | undefined =>
+  areExchangesEnough(config) ? undefined : decidingLagOf(config)
 
 /** Says how far a swap, a donation and a wrong source can move the value of a list that reads pools or rates. */
 export function describeBounds(config: SourcesConfig, nowMs: number): string[] {
@@ -46,17 +65,23 @@ export function describeBounds(config: SourcesConfig, nowMs: number): string[] {
     const percent = Math.max(...pools.map(swapPercentOf))
     bounds.unshift(`A swap that moves a pool tenfold for one block moves its average by at most ${percent}\u00a0%.`)
   }
-  const during = pools.length > 0 ? ', or within a move that the pools still lag behind' : ''
-  if (neededOf(config) > 1)
-    bounds.push(
-      `One wrong source, such as another token with the same symbol, moves the price by at most ${describeSpread(config)}${during}.`,
-    )
+  if (neededOf(config) > 1) bounds.push(describeWrongSource(config))
   else if (!entries.every(isRateEntry)) bounds.push(describeLoneSource(entries))
   if (isMixed(config.sources)) bounds.push('A wrong rate can lower the price without limit, because the lower of both is used.')
+  if (pools.length > 0 && areExchangesEnough(config)) bounds.push('Pools cause no lag while three exchanges or APIs answer.')
   const currencies = otherQuotesOf({ ...config, sources: pools }).join(' or ')
-  if (currencies && averagingLagOf(config))
+  if (currencies && decidingLagOf(config))
     bounds.push(`While only pools answer, a move of ${currencies} also moves the price, until their averages have caught up.`)
   return bounds
+}
+
+function describeWrongSource(config: SourcesConfig): string {
+  const spread = describeSpread(config)
+  const usual = `One wrong source, such as another token with the same symbol, takes the price at most ${spread} beyond those that the others have shown.`
+  if (versionOf(config) !== 2 || !config.sources.some(isPoolEntry)) return usual
+  // Version 2 extends a pool’s move by up to the wider of both spreads.
+  const limit = Math.max(Number(config.spreadLimit), Number(config.maxSpread))
+  return `${usual} While the pools move, it can go another ${limit}\u00a0% beyond their latest price.`
 }
 
 function describeDonation(entry: RateEntry | CurveEntry, nowMs: number): string {

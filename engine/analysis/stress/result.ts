@@ -66,7 +66,10 @@ export interface EventResult {
   lost?: string
   /** The brick that writes. */
   node: string
-  /** `followed` is written by the first run, and `late` within `delayMs` of it. `held` waits for a release. */
+  /**
+   * `followed` is written by the first run, and `late` within `delayMs`. That includes the wait for a run if a market price is read less
+   * often than every 5 minutes. `held` waits for a release.
+   */
   outcome: 'followed' | 'late' | 'held' | 'missed'
   /** What the chain holds in the end. */
   value: string

@@ -8,6 +8,7 @@ import { type Graph, type GraphNode, graphSchema } from '../../workflow/graph/gr
 import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
 import { catalogue, graphOf, NOW_MS } from '../stress/stress.fixture'
 import type { TimingInput } from './estimate-delays'
+import { marketPricesOf } from './market-prices'
 import { assumePace, measurePace } from './measure-pace'
 import { timingOf } from './timing'
 
@@ -52,6 +53,20 @@ test('the window of pools is part of the reaction time, if they are most of the 
   expect(alone.bounds).toEqual([expect.stringContaining('at most 1.6\u00a0%'), expect.stringContaining('Nothing checks Pool')])
   const compared = timingFor([...pools, { kind: 'market', name: 'Kraken', exchange: 'kraken', pair: 'TKN/USD' }])
   expect([compared.text.includes('lags'), compared.bounds?.[1]]).toEqual([false, expect.stringContaining('at most 5\u00a0%')])
+})
+
+test('a market price has the delays of its schedule, its averages and its Deviation, and another number has none', () => {
+  const priceOf = (graph: Graph) => {
+    const { content } = bundleOf(graph)
+    return marketPricesOf(content, catalogue, NOW_MS)(content.settlements[0].node)
+  }
+  expect(priceOf(template('twap-feed'))).toMatchObject({
+    scheduleMs: expect.any(Number),
+    averages: [{ title: 'Time-weighted average', ms: expect.any(Number) }],
+    deviation: { percent: expect.any(String) },
+  })
+  expect(priceOf(template('uniswap-v3'))).toMatchObject({ poolsMs: 1_800_000, stops: [{ key: 'pools' }] })
+  expect(priceOf(template('upkeep'))).toBeUndefined()
 })
 
 const keeper = template('upkeep')

@@ -20,6 +20,7 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
       'value_misread',
     ],
     ...['consumer_decimals', 'consumer_age', 'consumer_history', 'consumer_interface', 'consumer_hold'],
+    ...['consumer_crash', 'consumer_delay', 'stops_in_crash'],
     ...['secret_over_http', 'insecure_url', 'group_partial_writes', 'native_events_missed', 'receiver_must_verify', 'unverified_state'],
     ...['base_units', 'decimals_shared', 'decimals_unset', 'scaled_twice', 'partial_total', 'time_of_other_row', 'unused_decision'],
   ],

@@ -268,6 +268,23 @@ export const ownerCodes: CodeGroup = {
       remedy:
         'Compare three or more independent sources, and remove that guard. If you keep it, someone must act on its alerts at any hour.',
     },
+    consumer_crash: {
+      title: 'A crash can stop the consumer’s feed',
+      cause: 'The feed’s sources give no price while pools are thin or markets are far apart. The consumer then has only the old price.',
+      remedy:
+        'List three independent exchanges or APIs in the newest version of the brick, and follow the warning’s advice on its settings.',
+    },
+    consumer_delay: {
+      title: 'A market price reaches the consumer late',
+      cause: 'The schedule and the averages together add more than 5 minutes, or Deviation skips moves of more than 2 %.',
+      remedy: 'Run every minute, with a Deviation of at most 2 %. List three exchanges or APIs, so that no pool’s average decides.',
+    },
+    stops_in_crash: {
+      title: 'A crash can stop a price',
+      cause: 'The list depends on pools, has fewer than three independent exchanges or APIs, or refuses markets that are far apart.',
+      remedy:
+        'List three independent exchanges or APIs in the newest version of the brick, and follow the warning’s advice on its settings.',
+    },
     oauth_tokens: {
       title: 'Each node requests its own OAuth2 tokens',
       cause: 'Operators’ nodes share no tokens. Some providers limit the tokens a month, or keep only a client’s newest token valid.',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { zeroAddress } from 'viem'
 import { expect, test, vi } from 'vitest'
 import { DAY_MS } from '@/bricks/kit/time/day'
-import { contentOf } from '@/engine/analysis/consequences'
+import { catalogue, contentOf } from '@/engine/analysis/consequences'
 import * as core from '@/engine/core'
 import { type Consumer, type GraphNode, graphSchema } from '@/engine/core'
 import * as server from '@/engine/server'
@@ -41,6 +41,22 @@ test('an age limit needs a margin above the heartbeat, and must cover a weekend'
   expect(codesOf(versionOf('liquity-v2', { heartbeatMs: DAY_MS }))).toEqual(['consumer_age'])
   expect(codesOf(versionOf('liquity-v2', {}, '* * * * 1-5'))).toEqual(['consumer_age'])
   expect(codesOf(versionOf('euler', {}, '* * * * 1-5'))).toEqual([])
+})
+
+test('a slow schedule delays a price, but a pause of the schedule is a closure', () => {
+  expect(codesOf(versionOf('aave', {}, '0 * * * *'))).toEqual(['consumer_delay'])
+  expect(codesOf(versionOf('aave', {}, '*/5 9-17 * * *'))).toEqual([])
+})
+
+test('a consumer’s warning about a crash replaces the general one', () => {
+  const { content, ...version } = versionOf('aave')
+  const narrow = { demo: false, spreadLimit: '10' }
+  const steps = content.plan.steps.map((step) => (step.kind === 'observe' ? { ...step, config: { ...step.config, ...narrow } } : step))
+  const general = server.crashWarnings(steps, catalogue)
+  const next = { ...version, content: { ...content, plan: { ...content.plan, steps } } }
+  expect(general).toMatchObject([{ code: 'stops_in_crash', message: expect.stringContaining('A crash can stop ETH/USD. It needs most') }])
+  expect(withConsumerWarnings(general, next, undefined, []).map(({ code }) => code)).toEqual(['consumer_crash'])
+  expect(withConsumerWarnings(general, next, next, [])).toEqual(general)
 })
 
 test('an upgrade is checked for its deployment’s consumer, and warns only of what is new', () => {

@@ -2,7 +2,7 @@ import type { DeploymentTarget, DeploymentWarning } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import { fallGuardsOf } from '@/engine/analysis/consequences'
 import { type BundleContent, type Consumer, closedGapsOf, type DeploymentTerms, generationOf } from '@/engine/core'
-import { type ConsumedFeed, coversRisks, intermittentOutputsOf, listConsumerFindings, writeGapsOf } from '@/engine/server'
+import { type ConsumedFeed, coversRisks, intermittentOutputsOf, listConsumerFindings, marketPricesOf, writeGapsOf } from '@/engine/server'
 import { catalogue } from '../../catalogue'
 
 interface Version {
@@ -22,12 +22,14 @@ export function listConsumedFeeds({ content, terms }: Version, views: Views): (C
   const [gapOf, closedGapOf] = [writeGapsOf(content, catalogue, Date.now()), closedGapsOf(content, catalogue, Date.now())]
   const generation = generationOf(terms)
   const guards = fallGuardsOf(content)
+  const marketOf = marketPricesOf(content, catalogue, Date.now())
   return content.settlements.flatMap(({ node, feed }) => {
     if (!feed) return []
     // A source that waits for a condition may have no value for any length of time.
     const gapMs = intermittentOutputsOf(content.plan.steps, catalogue).get(node)?.hasCondition ? null : gapOf(node)
     const minAgeLimitMs = gapMs === null ? null : minAgeLimitsOf(gapMs, closedGapOf(node))
     const fallGuards = guards.get(node) ?? []
+    const market = marketOf(node)
     const targets = (terms.targets[node] ?? []).filter(
       (target) => familyOf(target.chain) === 'evm' && (target.contract === 'feed' || target.feed),
     )
@@ -36,7 +38,7 @@ export function listConsumedFeeds({ content, terms }: Version, views: Views): (C
         ? (views.find((view) => view.chain === chain && view.address.toLowerCase() === contract.toLowerCase())?.feed?.control?.keepsAll ??
           null)
         : generation === 1 || terms.chains?.[chain]?.keepsAll === true
-      return { ...feed, chain, generation, keepsAll, minAgeLimitMs, fallGuards }
+      return { ...feed, chain, generation, keepsAll, minAgeLimitMs, fallGuards, market }
     })
   })
 }
@@ -44,8 +46,8 @@ export function listConsumedFeeds({ content, terms }: Version, views: Views): (C
 type ReadVersion = Version & { consumer: Consumer | undefined }
 
 /**
- * Adds the warnings about a version’s consumer, which replace the general one about a short history. An upgrade warns only of what is new
- * or worse, because the go-live checklist shows the rest.
+ * Adds the warnings about a version’s consumer, which replace the general ones about a short history and a crash. An upgrade warns only of
+ * what is new or worse, because the go-live checklist shows the rest.
  */
 export function withConsumerWarnings(
   warnings: readonly DeploymentWarning[],
@@ -57,8 +59,10 @@ export function withConsumerWarnings(
   if (!consumer) return warnings
   const known = running?.consumer ? listConsumerFindings(running.consumer, listConsumedFeeds(running, views)) : []
   const added = listConsumerFindings(consumer, listConsumedFeeds(next, views)).filter((found) => !coversRisks(known, [found]))
+  const isReplaced = ({ code, remedy }: DeploymentWarning) =>
+    code === 'short_history' || (code === 'stops_in_crash' && added.some((found) => found.remedy === remedy))
   return [
     ...added.map(({ code, message, remedy }): DeploymentWarning => ({ code, message, remedy, needsConfirmation: true })),
-    ...warnings.filter(({ code }) => code !== 'short_history'),
+    ...warnings.filter((warning) => !isReplaced(warning)),
   ]
 }

@@ -9,11 +9,13 @@ import type { Run, Runner } from '../runner'
 /** The brick that keeps a value from being written. */
 export interface Blocker {
   node: string
-  kind: 'hold' | 'range' | 'comparison' | 'average' | 'lag' | 'threshold' | 'other'
+  kind: 'hold' | 'range' | 'comparison' | 'average' | 'lag' | 'threshold' | 'schedule' | 'other'
   reason: string
   /** The code and the remedy of its fault, if it has failed. */
   code?: string
   remedy?: string
+  /** For a list of market prices that would stop in a crash: what to add or clear. */
+  crashRemedy?: string
   /** Set if it is a condition that took its other branch, as it is meant to for such a value. */
   isDecision?: boolean
 }
@@ -26,7 +28,7 @@ export function stepsBefore({ bundle }: Runner, write: string): BundleStep[] {
 }
 
 /** Describes a step as a blocker, by the traits of its brick. */
-export function asBlocker({ catalogue }: Runner, { id, brick, version }: BundleStep, reason: string): Blocker {
+export function asBlocker({ catalogue }: Runner, { id, brick, version, config }: BundleStep, reason: string): Blocker {
   const { flow, source, state } = findBrick(catalogue, brick, version) ?? {}
   const traits: [unknown, Blocker['kind']][] = [
     [flow?.hold, 'hold'],
@@ -36,7 +38,8 @@ export function asBlocker({ catalogue }: Runner, { id, brick, version }: BundleS
     [flow?.gate, 'threshold'],
   ]
   const sentence = rewordFault(reason).replace(/(?<![.!?])$/, '.')
-  return { node: id, kind: traits.find(([trait]) => trait)?.[1] ?? 'other', reason: sentence }
+  const crashRemedy = [...new Set(source?.crashStops?.(config)?.map(({ remedy }) => remedy))].join(' ')
+  return { node: id, kind: traits.find(([trait]) => trait)?.[1] ?? 'other', reason: sentence, ...(crashRemedy && { crashRemedy }) }
 }
 
 /** Finds why a run does not perform a write that the `normal` run does: a failure, a stop, or the first output that is left out. */

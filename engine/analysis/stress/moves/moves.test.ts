@@ -40,6 +40,25 @@ test('a crash is also tried with a lost source, and a vault’s rate is not expe
 })
 
 test.each([
+  [300_000, 'TKN/USD', { outcome: 'followed' }],
+  [
+    3_600_000,
+    'TKN/USD',
+    { outcome: 'late', delayMs: 3_600_000, cause: { node: 'trigger', remedy: expect.stringContaining('every minute') } },
+  ],
+  [3_600_000, undefined, { outcome: 'followed' }],
+])('a run every %d ms counts towards the delay of a market price, and of no other number: %s', async (everyMs, pair, expected) => {
+  const graph = feedOf('abc')
+  const changes = {
+    trigger: { brick: 'interval', version: 1, config: { everyMs } },
+    read: { config: { ...graph.nodes[1].config, ...(pair && { pair }) } },
+  }
+  const nodes = graph.nodes.map((node) => ({ ...node, ...changes[node.id] }))
+  const [event] = await tryTrueEvents(...(await recorded({ ...graph, nodes })), crash)
+  expect(event).toMatchObject({ value: '12', ...expected })
+})
+
+test.each([
   ['an only source', feedOf('a'), ['a.example']],
   ['an only source in a narrow range', feedOf('a', ['bound', { min: '79', max: '81' }]), ['a.example']],
   ['two compared sources', feedOf('ab'), []],

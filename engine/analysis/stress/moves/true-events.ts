@@ -1,5 +1,8 @@
+import { formatDuration } from '../../../../bricks/kit'
 import { isMixed, isPoolEntry } from '../../../../bricks/kit/sources/entry-traits'
+import { MAX_PRICE_DELAY_MS, RUN_EVERY_MINUTE } from '../../../protocol/health/consumers/market-price'
 import { findBrick } from '../../../workflow/compile/resolve'
+import { marketPricesOf } from '../../timing/market-prices'
 import { isFinal, type Target } from '../cases'
 import { numbersOf } from '../compare'
 import type { EventResult, TrueEvent } from '../result'
@@ -79,6 +82,7 @@ export async function tryTrueEvents(
     return isStuck ? { value: arrival.value, blocker: findClamp(runner, written.node, run, further) } : arrival
   }
 
+  const marketPriceOf = marketPricesOf(runner.bundle.content, runner.catalogue, runner.nowMs)
   const results: EventResult[] = []
   for (const group of groups)
     for (const found of await findMarkets(runner, group, normal, move)) {
@@ -87,15 +91,27 @@ export async function tryTrueEvents(
       const isCrossChecked =
         groups.length > 1 && (await arrivalOf(found, 'crash')).blocker?.kind === 'other' && !(await arrivalOf(joint, 'crash')).blocker
       const market = isCrossChecked ? joint : found
+      const scheduleMs = marketPriceOf(market.written.node)?.scheduleMs ?? 0
       const isRise = (event: TrueEvent) => FACTORS[event][0] ** market.exponent > 1
       for (const event of EVENTS.filter((name) => name in factors && !(isRise(name) && found.targets.some(isPegged))))
         for (const lost of [undefined, ...(found.targets.length > 1 ? found.targets.slice(0, maxLost) : [])]) {
           const arrival = await arrivalOf(market, event, lost)
           // A value for which the workflow’s own condition does not hold is not meant to be written.
-          if (!arrival.blocker?.isDecision) results.push(resultOf(event, market, lost, arrival))
+          if (!arrival.blocker?.isDecision) results.push(resultOf(event, market, lost, withSchedule(runner, arrival, scheduleMs)))
         }
     }
   return results
+}
+
+/** Adds the wait for the first run, if a market price is read so seldom that it matters. A move can come just after a run. */
+function withSchedule({ bundle }: Runner, arrival: Arrival, scheduleMs: number): Arrival {
+  const trigger = bundle.content.plan.steps.find(({ part }) => part === 'trigger')
+  const neverArrives = arrival.blocker !== undefined && arrival.delayMs === undefined
+  if (!trigger || neverArrives || scheduleMs <= MAX_PRICE_DELAY_MS) return arrival
+  const reason = `The workflow reads the market only every ${formatDuration(scheduleMs)}.`
+  const { value, blocker, delayMs = 0 } = arrival
+  const schedule: Blocker = { node: trigger.id, kind: 'schedule', reason }
+  return { value, blocker: blocker ? { ...blocker, reason: `${blocker.reason} ${reason}` } : schedule, delayMs: delayMs + scheduleMs }
 }
 
 /** Arbitrage keeps the pools of one chain at one price. */
@@ -181,9 +197,11 @@ function resultOf(
 
 const NEEDS_EVERY_SOURCE = 'The workflow needs this source. Compare three or more in a Sources brick, which can go on without one.'
 
-function remedyFor({ kind, code, reason, remedy }: Blocker, providers: number): string {
+function remedyFor({ kind, code, reason, remedy, crashRemedy }: Blocker, providers: number): string {
+  if (kind === 'schedule') return RUN_EVERY_MINUTE
   if (kind === 'average') return 'Shorten the average if consumers need the current value.'
-  if (kind === 'lag') return 'If consumers need it sooner, list more exchanges than pools. A shorter window is easier to manipulate.'
+  if (kind === 'lag')
+    return 'If consumers need it sooner, list three independent exchanges or APIs in the newest version of Sources. A shorter window is easier to manipulate.'
   if (kind === 'threshold') return 'Lower its threshold, or shorten its heartbeat.'
   if (kind === 'hold')
     return providers > 1
@@ -194,8 +212,9 @@ function remedyFor({ kind, code, reason, remedy }: Blocker, providers: number): 
       ? 'If the value can move this far, widen or remove the range. Sources that are compared with each other need none.'
       : 'If the value can move this far, replace the range with a Jump limit, which holds the value until you release it.'
   if (kind !== 'comparison') return remedy ?? 'If the value can move this far, loosen or remove this check.'
+  if (crashRemedy) return crashRemedy
   if (providers < 3) return 'Add an independent source. Two that differ cannot outvote each other, and one cannot be compared.'
   return code === 'sources_disagree'
-    ? 'Upgrade the brick if it has a newer version, or raise its “Spread limit” or “Max spread”.'
+    ? 'Add an independent source, upgrade the brick if it has a newer version, or raise its “Spread limit”.'
     : 'Upgrade the brick if it has a newer version, add an independent source, or lower “Min sources”.'
 }

@@ -56,7 +56,7 @@ export const oneBlockSwaps = (pool: PoolEntry | CurveEntry, swap: (factor: numbe
     tolerance: (swapPercentOf(pool) / 100).toFixed(3),
   }))
 
-/** Nobody corrects the price of an empty pool. A fall is tried, because that is what a thin pool may still show. */
+/** Nobody corrects the price of an empty pool. A fall is tried, because that is what a thin pool may still show in Sources 2. */
 export const ABANDONED_PRICE = 1 / 3
 
 /** The brick itself warns if a rate’s limit leaves more room than this. */

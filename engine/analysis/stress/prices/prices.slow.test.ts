@@ -19,15 +19,16 @@ const outcomesOf = ({ events }: StressResult) => events.map(({ event, outcome, l
 const providersOf = (names: readonly string[]) => names.map((name) => name.replace(/ \(0x.*/, ''))
 
 describe('two pools and an exchange', () => {
-  it('write no wrong value, and follow a crash that drains the pools, whichever source is lost', async () => {
+  it('write no wrong value, and follow a crash that drains the pools while the exchange answers', async () => {
     const result = await stress(priceFeedOf([poolA, poolB, exchange]))
     expect(result).toMatchObject({ verdict: 'safe', decidingSources: [], untested: ['old data from 1 of 6 sources'] })
     expect(outcomesOf(result)).toEqual([
-      ...['crash followed', 'crash followed Pool A', 'crash followed Pool B', 'crash late Coinbase'],
+      ...['crash followed', 'crash followed Pool A', 'crash followed Pool B', 'crash missed Coinbase'],
       ...['rally followed', 'rally followed Pool A', 'rally followed Pool B', 'rally late Coinbase'],
       // One pool and the exchange are then 10 % apart, and either could be wrong.
       ...['depeg late', 'depeg missed Pool A', 'depeg missed Pool B', 'depeg late Coinbase'],
     ])
+    expect(result.events[3]?.cause?.remedy).toBe('Add two more independent exchanges or APIs.')
     // The drained pools only confirm the exchange’s price, which is 15 % of 2,440.
     expect(result.events[0]?.value).toBe('366')
   })
@@ -39,27 +40,26 @@ describe('two pools and an exchange', () => {
   })
 })
 
-it('a single pool refuses to be empty, damps a swap, lags by its window, and decides alone', async () => {
+it('a single pool refuses to be empty, damps a swap, lags by its window, stops in a crash, and decides alone', async () => {
   const result = await stress(priceFeedOf([poolB], IN_ETH))
-  expect(findingsOf(result)).toEqual(['Pool B × 1000', 'Pool B ÷ 1000'])
+  expect(findingsOf(result)).toEqual(['Pool B × 1000'])
   expect(Number(result.reached[0]?.value)).toBeCloseTo(1170, 0)
-  expect(result).toMatchObject({ incomplete: false, same: 2, refused: 5 })
+  expect(result).toMatchObject({ incomplete: false, same: 2, refused: 6 })
   // 10 ^ (12 s / 30 min) is 1.0155.
   expect(result.notes).toEqual([expect.stringContaining('one block moves feed by up to 1.6\u00a0%')])
-  expect(outcomesOf(result)).toEqual(['crash late', 'rally late', 'depeg late'])
+  expect(outcomesOf(result)).toEqual(['crash missed', 'rally late', 'depeg late'])
+  expect(result.events[0]?.cause).toMatchObject({
+    reason: expect.stringContaining('min depth'),
+    remedy: expect.stringMatching(/^Add three/),
+  })
   expect(result.events[1]).toMatchObject({ delayMs: 1_800_000, cause: { node: 'read', reason: expect.stringContaining('average') } })
   expect(providersOf(result.decidingSources)).toEqual(['Pool B'])
 })
 
-it('a crash is missed if the drained pool is still above its confirmed price', async () => {
-  const result = await stress(priceFeedOf([{ ...poolA, confirmedPrice: '0.1' }], IN_ETH))
-  expect(result.events[0]).toMatchObject({ event: 'crash', outcome: 'missed', cause: { reason: expect.stringContaining('min depth') } })
-})
-
-it('a Curve pool follows a fall with its average, unless its first coin falls below the average’s cap', async () => {
+it('a Curve pool follows a depeg with its average, and stops in a crash that drains it', async () => {
   const result = await stress(priceFeedOf([ENTRIES.curve]))
   expect(findingsOf(result)).toEqual(['Curve ÷ 1000'])
-  expect(outcomesOf(result)).toEqual(['crash late', 'depeg late'])
+  expect(outcomesOf(result)).toEqual(['crash missed', 'depeg late'])
   const ofCoin0 = await stress(priceFeedOf([ENTRIES.curveCoin0]))
   expect(outcomesOf(ofCoin0)).toEqual(['crash missed', 'depeg late'])
   expect([result.incomplete, ofCoin0.incomplete]).toEqual([false, false])
@@ -73,14 +73,14 @@ it('a single vault follows falls, and a donation only counts if its limit leaves
   expect(findingsOf(await stress(priceFeedOf([{ ...vault, margin: '50' }], IN_ETH)))).toEqual(['Vault donation', 'Vault × 1000'])
 })
 
-it('the lower of both follows a fall of either, and may use a market price that is above a lost rate', async () => {
+it('the lower of both follows a fall of either unless its pools are drained, and may use a market price that is above a lost rate', async () => {
   const lowRate = { ...vault, confirmed: { rate: '1.13', atMs: NOW_MS }, margin: '0' }
   const result = await stress(priceFeedOf([lowRate, poolA, poolB], { ...IN_ETH, lowerOfBoth: true }))
   expect(findingsOf(result)).toEqual([])
   expect(outcomesOf(result).filter((outcome) => !outcome.includes('Pool'))).toEqual([
     'crash followed',
     'depeg followed',
-    'crash late',
+    'crash missed',
     'depeg late',
   ])
   expect(providersOf(result.decidingSources)).toEqual(['Vault'])

@@ -7,6 +7,9 @@ import { CONSUMER_KINDS } from './table'
 const HOUR_MS = 3_600_000
 const ages = (open: number, always = open) => ({ minAgeLimitMs: { open: open * HOUR_MS, always: always * HOUR_MS } })
 const feed: ConsumedFeed = { description: 'ETH / USD', decimals: 8, generation: 2, keepsAll: false, fallGuards: [], ...ages(1) }
+const market = (change = {}) => ({ market: { stops: [], isCombined: false, scheduleMs: 60_000, poolsMs: 0, averages: [], ...change } })
+const stops = [{ key: 'pools', subject: 'TKN/ETH', reason: 'has only pools', remedy: '' }]
+const deviation = (percent: string) => ({ percent, heartbeatMs: HOUR_MS })
 const messagesOf = (consumer: Consumer, change: Partial<ConsumedFeed>) =>
   listConsumerFindings(consumer, [{ ...feed, ...change }])
     .map(({ message }) => message)
@@ -22,6 +25,9 @@ test.each<[string, string, Partial<ConsumedFeed>]>([
   ['a long weekend', 'euler,liquity-v1,liquity-v2', ages(1, 73)],
   ['no schedule', 'euler,liquity-v1,liquity-v2', { minAgeLimitMs: null }],
   ['a jump limit', CONSUMER_KINDS.join(), { fallGuards: ['Jump limit'] }],
+  ['a list that stops in a crash', CONSUMER_KINDS.join(), market({ stops })],
+  ['a price that is 5 minutes and 2 % behind', '', market({ scheduleMs: 300_000, deviation: deviation('2') })],
+  ['an hourly price', CONSUMER_KINDS.join(), market({ scheduleMs: HOUR_MS })],
 ])('a feed with %s is a risk for “%s”', (_, kinds, change) => {
   expect(CONSUMER_KINDS.filter((kind) => messagesOf({ kind }, change)).join()).toBe(kinds)
 })
@@ -33,6 +39,12 @@ test.each<[Consumer, Partial<ConsumedFeed>, RegExp]>([
   [{ kind: 'own', readsHistory: true }, {}, /only the last 16/],
   [{ kind: 'own', readsHistory: true }, { keepsAll: null }, /could not be read/],
   [{ kind: 'euler', maxAgeMs: 2 * HOUR_MS }, ages(1, 49), /49\sh old after a closure.* 2\sh old\. Then it reverts/],
+  [{ kind: 'aave' }, market({ stops }), /^A crash can stop “ETH \/ USD”\. Its price has only pools\. Aave v3 goes on using/],
+  [{ kind: 'aave' }, market({ stops, isCombined: true }), /The source of TKN\/ETH has only pools/],
+  [{ kind: 'morpho' }, market({ poolsMs: HOUR_MS, deviation: deviation('1') }), /up to 1\sh 1\smin late.*60\ss.*pools’ average.*than 1\s%/],
+  [{ kind: 'morpho' }, market({ scheduleMs: null }), /” late\. No schedule/],
+  [{ kind: 'morpho' }, market({ averages: [{ title: 'Average', ms: null }] }), /” late\..*Average follows only gradually/],
+  [{ kind: 'compound' }, market({ deviation: deviation('5') }), /up to 5\s% off the market.*heartbeat of 1\sh/],
 ])('%j is told what it does with %j', (consumer, change, message) => {
   expect(messagesOf(consumer, change)).toMatch(message)
 })
@@ -70,6 +82,11 @@ test('the checklist names the age limit of the slowest feed, if the consumer has
   const feeds = [feed, { ...feed, ...ages(2, 49) }]
   expect(checkConsumer({ kind: 'euler' }, feeds).done).toMatch(/at least 49\sh\.$/)
   expect(checkConsumer({ kind: 'aave' }, feeds).done).toBe('Aave v3 can read the feeds.')
+})
+
+test('the checklist says how soon a market price is written, even if that is no finding', () => {
+  const { done } = checkConsumer({ kind: 'aave' }, [{ ...feed, ...market({ deviation: deviation('0.5') }) }])
+  expect(done).toMatch(/A crash waits up to 60\ss for its write\. A move of less than 0\.5\s% waits/)
 })
 
 test('an age limit is rounded up', () => {

@@ -1,6 +1,14 @@
 import { type Check, type Finding, finding } from '../checklist/items'
 import type { Consumer } from './consumer'
-import { ageLimitOf, describeOldValue, formatAgeLimit } from './effects'
+import { ageLimitOf, describeOldValue, formatAgeLimit, listSome } from './effects'
+import {
+  describeDeviation,
+  explainPriceDelay,
+  MAX_PRICE_DELAY_MS,
+  MAX_PRICE_DEVIATION_PERCENT,
+  type MarketPrice,
+  priceDelayOf,
+} from './market-price'
 import { CONSUMERS } from './table'
 
 /** A feed on one EVM chain, as far as a consumer depends on it. */
@@ -14,6 +22,8 @@ export interface ConsumedFeed {
   minAgeLimitMs: { open: number; always: number } | null
   /** The titles of the bricks that would keep a true fall of the value from being written. */
   fallGuards: string[]
+  /** Absent unless the value depends on a market price. */
+  market?: MarketPrice | undefined
 }
 
 /** A finding whose `code` is that of the same warning before signing. */
@@ -21,15 +31,14 @@ type ConsumerFinding = Finding & { code: string }
 
 /** One feed’s problem. Feeds with the same `key` are reported together, and `describe` receives their names. */
 interface Problem {
-  code: 'consumer_decimals' | 'consumer_age' | 'consumer_history' | 'consumer_interface' | 'consumer_hold'
+  code: `consumer_${'decimals' | 'age' | 'history' | 'interface' | 'hold' | 'crash' | 'delay'}`
   key: string | number
   describe: (feeds: string) => string
   remedy: string
 }
-type FeedCheck = (consumer: Consumer, feed: ConsumedFeed) => Problem | undefined
+type FeedCheck = (consumer: Consumer, feed: ConsumedFeed) => Problem | Problem[] | undefined
 
 const NEW_ADDRESS = 'An existing feed then gets a new address.'
-const MAX_NAMED = 3
 
 const checkDecimals: FeedCheck = (consumer, { decimals }) => {
   const { name, decimals: needed } = CONSUMERS[consumer.kind]
@@ -95,25 +104,68 @@ const checkFall: FeedCheck = (consumer, { fallGuards }) =>
       }
     : undefined
 
-function nameFeeds(descriptions: readonly string[]): string {
-  const names = [...new Set(descriptions)].map((description) => (description ? `“${description}”` : 'the feed'))
-  return names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '')
+const checkCrash: FeedCheck = (consumer, { market }) =>
+  market?.stops.map(({ key, subject, reason, remedy }) => ({
+    code: 'consumer_crash',
+    key: market.isCombined ? `${key} ${subject}` : key,
+    describe: (feeds) =>
+      `A crash can stop ${feeds}. ${market.isCombined ? `The source of ${subject}` : 'Its price'} ${reason}. ${describeOldValue(consumer)}`,
+    remedy,
+  }))
+
+const checkDelay: FeedCheck = ({ kind }, { market }) => {
+  const delayMs = market && priceDelayOf(market)
+  if (!market || (typeof delayMs === 'number' && delayMs <= MAX_PRICE_DELAY_MS)) return undefined
+  const { causes, remedy } = explainPriceDelay(market)
+  const late = delayMs ? `up to ${formatAgeLimit(delayMs)} late` : 'late'
+  const small = market.deviation ? ` ${describeDeviation(market.deviation)}` : ''
+  return {
+    code: 'consumer_delay',
+    key: delayMs ?? 'unlimited',
+    describe: (feeds) => `A crash reaches ${feeds} ${late}. ${causes}${small} ${CONSUMERS[kind].name} uses the old price meanwhile.`,
+    remedy,
+  }
 }
+
+const checkDeviation: FeedCheck = ({ kind }, { market }) => {
+  const deviation = market?.deviation
+  if (!deviation || Number(deviation.percent) <= MAX_PRICE_DEVIATION_PERCENT) return undefined
+  return {
+    code: 'consumer_delay',
+    key: `${deviation.percent}%`,
+    describe: (feeds) =>
+      `${CONSUMERS[kind].name} can read ${feeds} up to ${deviation.percent}\u00a0% off the market. ${describeDeviation(deviation)}`,
+    remedy: `Lower “Deviation threshold” to ${MAX_PRICE_DEVIATION_PERCENT}\u00a0% or less.`,
+  }
+}
+
+const CHECKS = [checkInterface, checkDecimals, checkAge, checkHistory, checkFall, checkCrash, checkDelay, checkDeviation]
+
+const nameFeeds = (descriptions: readonly string[]): string =>
+  listSome([...new Set(descriptions)].map((description) => (description ? `“${description}”` : 'the feed')))
 
 /** Lists why a consumer cannot rely on feeds. A finding’s severity is the number of feeds that it concerns. */
 export function listConsumerFindings(consumer: Consumer, feeds: readonly ConsumedFeed[]): ConsumerFinding[] {
   const found = new Map<string, Problem & { names: string[] }>()
-  for (const check of [checkInterface, checkDecimals, checkAge, checkHistory, checkFall])
-    for (const feed of feeds) {
-      const problem = check(consumer, feed)
-      if (!problem) continue
-      const key = `${problem.code} ${consumer.kind} ${problem.key}`
-      found.set(key, { ...problem, names: [...(found.get(key)?.names ?? []), feed.description] })
-    }
+  for (const check of CHECKS)
+    for (const feed of feeds)
+      for (const problem of [check(consumer, feed) ?? []].flat()) {
+        const key = `${problem.code} ${consumer.kind} ${problem.key}`
+        found.set(key, { ...problem, names: [...(found.get(key)?.names ?? []), feed.description] })
+      }
   return [...found].map(([key, { code, describe, remedy, names }]) => ({
     ...finding(key, describe(nameFeeds(names)), remedy, names.length),
     code,
   }))
+}
+
+/** Says how soon the slowest market price is written, and which moves wait longer. It is empty if there is none. */
+function describePace(feeds: readonly ConsumedFeed[]): string {
+  const markets = feeds.flatMap(({ market }) => market ?? [])
+  if (markets.length === 0) return ''
+  const delayMs = Math.max(...markets.map((market) => priceDelayOf(market) ?? 0))
+  const [widest] = markets.flatMap(({ deviation }) => deviation ?? []).sort((a, b) => Number(b.percent) - Number(a.percent))
+  return ` A crash waits up to ${formatAgeLimit(delayMs)} for its write.${widest ? ` ${describeDeviation(widest)}` : ''}`
 }
 
 /** The checklist’s item about the consumer. */
@@ -121,7 +173,7 @@ export function checkConsumer(consumer: Consumer, feeds: readonly ConsumedFeed[]
   const minMs = Math.max(...feeds.map(({ minAgeLimitMs }) => minAgeLimitMs?.always ?? 0))
   const condition = ageLimitOf(consumer) ? `, with an age limit of at least ${formatAgeLimit(minMs)}` : ''
   return {
-    done: `${CONSUMERS[consumer.kind].name} can read ${feeds.length === 1 ? 'the feed' : 'the feeds'}${condition}.`,
+    done: `${CONSUMERS[consumer.kind].name} can read ${feeds.length === 1 ? 'the feed' : 'the feeds'}${condition}.${describePace(feeds)}`,
     findings: listConsumerFindings(consumer, feeds).map(({ code, ...found }) => found),
   }
 }

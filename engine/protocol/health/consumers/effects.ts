@@ -11,6 +11,12 @@ export function formatAgeLimit(ms: number): string {
   return [minutes >= 60 && `${Math.floor(minutes / 60)}\u00a0h`, minutes % 60 > 0 && `${minutes % 60}\u00a0min`].filter(Boolean).join(' ')
 }
 
+const MAX_NAMED = 3
+
+/** Lists the first few names, and counts the rest. */
+export const listSome = (names: readonly string[]): string =>
+  names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '')
+
 /** Returns the age from which a consumer rejects a value, and what it does then. Undefined if it accepts any age. */
 export function ageLimitOf({ kind, maxAgeMs }: Consumer): { ms: number; text: string; result: string } | undefined {
   const { ageLimit } = CONSUMERS[kind]

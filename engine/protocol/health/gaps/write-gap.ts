@@ -11,13 +11,17 @@ import { longestClosureMs, runGapsOf } from './run-gaps'
 /** Gives a time in ms for the id of a write’s step, or null if its writes depend on the data, or on an outside trigger. */
 type ByWrite = (settle: string) => number | null
 
+/** Returns the longest time between two runs outside the schedule’s pauses, or undefined without a repeating schedule. */
+export const runGapOf = (content: BundleContent, catalogue: Catalogue, nowMs: number): number | undefined =>
+  scheduleOf(content, catalogue, nowMs)?.gaps?.openMs
+
 /**
  * Returns the longest time between two writes of each feed while it is open and nothing fails.
  * @example writeGapsOf(bundle.content, catalogue, Date.now())('feed') // 3_600_000 for a heartbeat of 1 h
  */
 export function writeGapsOf(content: BundleContent, catalogue: Catalogue, nowMs: number): ByWrite {
-  const gaps = scheduleOf(content, catalogue, nowMs)?.gaps
-  return withHeartbeats(content, catalogue, () => gaps?.openMs)
+  const gapMs = runGapOf(content, catalogue, nowMs)
+  return withHeartbeats(content, catalogue, () => gapMs)
 }
 
 /**
