@@ -11,6 +11,7 @@ const BRICKS = {
   Sources: (urls) => ({
     brick: sources,
     config: {
+      isPrice: true,
       sources: urls.map((url, at) => ({
         name: `s${at}`,
         request: { url, retries: 0 },
@@ -87,7 +88,7 @@ describe.each(Object.entries(BRICKS))('%s', (_, setUp) => {
     [[0.8, 0.85, 0.9, 0.95], 0.875],
     [[0.8, 0.83, 0.87, 0.9], 0.85],
     [[0.8, 0.83, 0.88, 0.9], 0.855],
-    [[0.8, 0.81, 0.9, LOST], 0.81],
+    [[0.19, 0.38, 0.45], 0.38],
     [[0.8, 1, 5000], 1],
   ])('follows %j, and notes that they are apart', async (prices, value) => {
     expect(await read(prices)).toEqual({ value, isApart: true })
@@ -96,7 +97,8 @@ describe.each(Object.entries(BRICKS))('%s', (_, setUp) => {
   it.each([
     ['two that contradict each other', [80, 90, LOST], {}],
     ['an even split', [80, 81, 90, 91], {}],
-    ['a spread beyond the limit', [80, 100.1, 126], {}],
+    ['a spread beyond the limit', [80, 241, 724], {}],
+    ['a spread beyond a typed limit', [80, 100.1, 126], { spreadLimit: '25' }],
     ['a wide spread without a limit', [80, 85, 90], { spreadLimit: '0' }],
     ['any spread if the values must be equal', [80, 81, 82], { maxSpread: '0' }],
     ['a wide spread of two providers', [80, 85, 90], { hosts: ['a.one.example', 'b.one.example'] }],

@@ -19,7 +19,7 @@ const quotes = (...prices: number[]) => prices.map((price) => ({ price }))
 
 describe('sources that disagree', () => {
   it.each(['lower', 'upper', 'mean-of-two'])('are refused without a majority, with the median %s', async (convention) => {
-    for (const prices of [quotes(1085.7, 1.083), quotes(100, 101, 150, 151), quotes(1, 2, 3), quotes(100, 105.01), quotes(-1, 1)])
+    for (const prices of [quotes(1085.7, 1.083), quotes(100, 101, 150, 151), quotes(1, 4, 13), quotes(100, 105.01), quotes(-1, 1)])
       await expect(priceOf(prices, { convention })).rejects.toMatchObject({ code: 'sources_disagree' })
   })
   it('are named with their prices', async () => {
@@ -27,7 +27,7 @@ describe('sources that disagree', () => {
   })
   it('lose to a majority, and then do not count towards the minimum', async () => {
     const prices = quotes(1.083, 1085.7, 1.085)
-    expect(await priceOf(prices)).toMatchObject({ amount: '1.084', sources: ['s0', 's2'] })
+    expect(await priceOf(prices)).toMatchObject({ amount: '1.085', sources: ['s0', 's2'] })
     await expect(priceOf(prices, { minSources: 3 })).rejects.toThrow(/1085.7 is not within 5/)
   })
   it('pass at exactly the max spread', async () => {
@@ -52,8 +52,8 @@ describe('zero and negative prices', () => {
     expect(await priceOf(oil, { allowNegative: true })).toMatchObject({ amount: '-37.6' })
     expect(await priceOf(quotes(0, 0, 18), { allowNegative: true })).toMatchObject({ amount: '0' })
   })
-  it('of a minority are left out', async () => {
-    expect(await priceOf(quotes(0, -1, 18, 18.1, 18.2))).toMatchObject({ amount: '18.1' })
+  it('of a minority only help to choose the median', async () => {
+    expect(await priceOf(quotes(0, -1, 18, 18.1, 18.2))).toMatchObject({ amount: '18', sources: ['s2', 's3', 's4'] })
   })
   it('cannot be inverted if zero', async () => {
     await expect(priceOf(quotes(0), { allowNegative: true, inverse: true })).rejects.toMatchObject({ name: 'Fault' })

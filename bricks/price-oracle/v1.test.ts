@@ -64,5 +64,5 @@ it('leaves the markets that one chose, and takes those of version 2 for its own 
   })
   expect(upgrade({ sources: ['okx'] })).toEqual({ sources: ['okx'] })
   const demo = { demo: true }
-  expect(priceOracle.config.parse(upgrade(demo))).toMatchObject(version1.config.parse(demo))
+  expect({ minSources: 3, ...priceOracle.config.parse(upgrade(demo)) }).toMatchObject(version1.config.parse(demo))
 })

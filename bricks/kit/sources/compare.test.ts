@@ -1,23 +1,12 @@
 import { expect, it } from 'vitest'
 import { Fault } from '../fault'
-import { readDecimal, writeDecimal } from '../numbers/decimal'
 import { compareSources, minimumOf } from './compare'
-import { attempt, compareAverages, isDistorted, supports } from './compare-averages'
+import { describeComparison, votesOf } from './votes.fixture'
 
-/** In “a:100>80*”, the provider a has an average of 100 that is heading for 80, and was converted from another currency. */
-const votesOf = (text: string) =>
-  text.split(' ').map((word, at) => {
-    const [, provider = `p${at}`, amount, latest, converted] = /^(?:(\w):)?([\d.]+)(?:>([\d.]+))?(\*)?$/.exec(word)
-    return { source: { title: `s${at}`, provider }, amount, latest, unconverted: converted && '1' }
-  })
 const SPREADS = { maxSpread: '5', spreadLimit: '25' }
-function compare(text: string, settings = {}, by = compareSources) {
-  const votes = votesOf(text)
-  const rules = { ...SPREADS, minSources: 2, ...settings }
-  const found = attempt(() => by(votes, { ...rules, minimum: minimumOf(votes, rules) }, 'The sources'))
-  if (found instanceof Fault) return `raise ${/“(.*)”/.exec(found.remedy)[1]}`
-  const left = [...found.outliers, ...found.dissenters].map(({ amount }) => `not ${amount}`)
-  return [writeDecimal(found.median), ...left, ...(found.apart ? ['apart'] : [])].join(', ')
+function compare(text: string, settings = {}) {
+  const found = describeComparison(compareSources, text, { ...SPREADS, ...settings })
+  return found instanceof Fault ? `raise ${/“(.*)”/.exec(found.remedy)[1]}` : found
 }
 
 it.each([
@@ -28,6 +17,7 @@ it.each([
   ['two providers may not be apart', '100 110', {}, 'raise Max spread'],
   ['three URLs of two providers may not be apart', 'a:100 a:110 120', {}, 'raise Max spread'],
   ['the spread limit ends that', '100 130 170', {}, 'raise Spread limit'],
+  ['no percentage spans values that reach zero', '0.00003 -0.00002 0.00001', {}, 'raise Absolute spread'],
   ['a spread limit of 0 turns it off', '100 110 120', { spreadLimit: '0' }, 'raise Max spread'],
   ['a max spread of 0 asks for equal values', '100 101 102', { maxSpread: '0' }, 'raise Max spread'],
   ['two halves that contradict each other give no value', '100 101 115 116', {}, 'raise Max spread'],
@@ -53,39 +43,7 @@ it.each([
   ['a:1 a:1 1 1', { minSources: 4 }, 3, true],
   ['a:1 a:1 1 1', { minSources: 1 }, 1, true],
   ['a:1 a:1 a:1 1', { minSources: 3 }, 2, true],
-  ['a:1 a:1 1 1', { minSources: 3, spreadLimit: undefined }, 3, false],
+  ['a:1 a:1 1 1', { minSources: 3, sharesVotes: false }, 3, false],
 ])('the sources %s with %j need %i, counting providers: %s', (votes, settings, needed, countsProviders) => {
-  expect(minimumOf(votesOf(votes), { ...SPREADS, ...settings })).toMatchObject({ needed, countsProviders })
-})
-
-it.each([
-  ['100', '105', true],
-  ['100', '106', false],
-  ['100>101', '106', false],
-  ['100>102', '109', true],
-  ['100>102', '112', false],
-  ['100>50', '70', true],
-  ['100>50', '39', true],
-  ['100>50', '38', false],
-  ['100>50', '106', false],
-  ['100>200', '262', true],
-  ['100>200', '263', false],
-])('the vote %s supports %s: %s', (vote, price, expected) => {
-  expect(supports(votesOf(vote)[0], readDecimal(price), SPREADS)).toBe(expected)
-})
-
-it.each([
-  ['one that lags behind an exchange agrees with it', '100>50 50', '50'],
-  ['the price that they are heading for is never the result', '100>50 98>50', '99'],
-  ['one that is at rest contradicts an exchange', '100>100 50', 'raise Max spread'],
-  ['one that is heading away contradicts it too', '100>120 50', 'raise Max spread'],
-  ['one that lags behind a close majority is no dissenter', '100>50 50 51', '50.5'],
-  ['a wrong exchange remains a dissenter', '100>50 100>50 200', '100, not 200'],
-  ['converted ones yield to an exchange that they support', '70>100* 70>100* 100', '100'],
-  ['those in the pair’s own currency do not', '70>100 70>100 100', '70'],
-  ['it takes only one of those', '70>100* 70>100 100', '70'],
-])('among averages, %s', (_, votes, expected) => expect(compare(votes, {}, compareAverages)).toBe(expected))
-
-it('takes only a converted average that is moving as distorted', () => {
-  expect(votesOf('70>100* 70>100 70>70* 70*').map(isDistorted)).toEqual([true, false, false, false])
+  expect(minimumOf(votesOf(votes), { sharesVotes: true, ...settings })).toMatchObject({ needed, countsProviders })
 })

@@ -70,12 +70,13 @@ export function versionOf({ isPrice, spreadLimit }: Pick<SourcesConfig, 'isPrice
 }
 
 /** The settings that decide how a list is compared. */
-export type RuleSettings = Pick<SourcesConfig, 'sources' | 'pair' | 'isPrice' | 'minSources' | 'spreadLimit' | 'maxSpread'>
+export type RuleSettings = Pick<SourcesConfig, 'sources' | 'pair' | 'isPrice' | 'minSources' | 'spreadLimit' | 'maxSpread' | 'maxSpreadAbs'>
 
-/** Whether a list is compared by the price rule. Rates, and values that must be equal, are compared like other numbers. */
+/** Whether a list is compared by the price rule. Rates, and values that must be equal or may reach zero, are compared like other numbers. */
 export function followsPriceRule(config: RuleSettings): boolean {
   const isPrice = versionOf(config) === 3 && (config.isPrice === true || config.pair !== undefined)
-  return isPrice && !config.sources.some(isRateEntry) && readDecimal(config.maxSpread).coefficient > 0n
+  const isRelative = readDecimal(config.maxSpread).coefficient > 0n && readDecimal(config.maxSpreadAbs).coefficient === 0n
+  return isPrice && isRelative && !config.sources.some(isRateEntry)
 }
 
 /** Returns how many sources a run needs. */

@@ -1,0 +1,26 @@
+import { Fault } from '../fault'
+import { writeDecimal } from '../numbers/decimal'
+import { attempt, minimumOf } from './compare'
+
+/** In “a:100>80*”, the provider a has an average of 100 that is heading for 80, and was converted. “100T” is in an unconverted USDT. */
+export const votesOf = (text: string) =>
+  text.split(' ').map((word, at) => {
+    const [, provider = `p${at}`, amount, latest, mark] = /^(?:(\w):)?(-?[\d.]+)(?:>([\d.]+))?([*T])?$/.exec(word)
+    return {
+      source: { title: `s${at}`, provider },
+      amount,
+      latest,
+      unconverted: mark === '*' ? '1' : undefined,
+      stablecoin: mark === 'T' ? 'USDT' : undefined,
+    }
+  })
+
+/** Returns what a comparison makes of some votes: its result in a few words, or its fault. */
+export function describeComparison(compare, text: string, settings): string | Fault {
+  const votes = votesOf(text)
+  const minimum = minimumOf(votes, { minSources: settings.minSources ?? 2, sharesVotes: true })
+  const found = attempt(() => compare(votes, { ...settings, minimum }, 'The sources'))
+  if (found instanceof Fault) return found
+  const left = [...found.outliers, ...found.dissenters].map(({ amount }) => `not ${amount}`)
+  return [writeDecimal(found.median), ...left, ...(found.apart ? ['apart'] : [])].join(', ')
+}
