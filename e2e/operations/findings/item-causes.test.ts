@@ -92,3 +92,12 @@ test('a recovery that an earlier release has not sent waits for the items that h
   expect(messagesOf([], [over]).recoveries).toEqual([`0 ${NONE_OPEN}`])
   expect(messagesOf([[short, 0, 20]], [over])).toEqual({ alerts: ['0 (open items) safe_short_of_funds'], recoveries: [`20 ${NONE_OPEN}`] })
 })
+
+test('a row that left its list before the upgrade sends no second alert, and does not silence its former cause', () => {
+  const dropped = [openItems('row_dropped_before_upgrade'), 10, 200]
+  expect(messagesOf([[short, 0, 10], dropped, [short, 100, 120]])).toEqual({
+    alerts: ['0 (open items) safe_short_of_funds', '100 (open items) safe_short_of_funds'],
+    recoveries: [expect.stringMatching(/^120 /), `200 ${NONE_OPEN}`],
+  })
+  expect(messagesOf([dropped]).alerts, 'nothing has announced it').toEqual(['10 (open items) row_dropped_before_upgrade'])
+})

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { DROPPED_BEFORE_UPGRADE } from '../health/open-items'
 import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
 import { UNREAD } from './claim-reports'
 import { type Hold, hasId, isDone, isInFlight, isOwnItem, newPayment, type Payment, type PaymentRequest, withOwnItem } from './payment'
@@ -101,9 +102,10 @@ function updateUnlisted(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, row: Pa
   }
   const hasLeft = !whole.keys.has(row.key) && row.state !== 'dropped' && !rows.done(row.key) && !isInFlight(row, activeRuns)
   if (!hasLeft) return
-  // A row of an earlier release may have left long ago, unless a run has listed it since. It keeps its cause, so that it sends no new alert.
+  // A row of an earlier release may have left long ago, unless a run has listed it since. Its former cause must end, because an
+  // alert that stays open would silence the next row with that cause.
   const mayHaveLeftBefore = row.reportedBy[ROW_DROPPED] === row.runId
-  const hold = { ...rowDropped(row), ...(mayHaveLeftBefore && { cause: row.cause }) }
+  const hold = { ...rowDropped(row), ...(mayHaveLeftBefore && { cause: DROPPED_BEFORE_UPGRADE }) }
   const dropped: Payment = { ...row, ...hold, state: 'dropped', runId: run.id, runNumber: run.number }
   rows.set(row.dismissedMs === null ? withOwnItem(dropped, atMs) : dropped)
 }

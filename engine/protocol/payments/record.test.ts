@@ -214,8 +214,8 @@ describe('the rows of an earlier release', () => {
   const a = requestFor('a', 5)
   const statesOf = (rows) => rows.map(({ state, cause }) => `${state} ${cause}`)
 
-  test('one that may have left before the upgrade keeps its cause, and one that was listed since gets a new one', () => {
-    expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped safe_short_of_funds'])
+  test('one that may have left before the upgrade gets a cause of its own, unless it was listed since', () => {
+    expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped row_dropped_before_upgrade'])
     expect(statesOf(poll(poll(adopt([], 1, [a]), 3, [held(a)]), 4, []))).toEqual(['dropped row_dropped'])
     expect(statesOf(poll(adopt([], 1, [a], false), 2, []))).toEqual(['dropped row_dropped'])
   })

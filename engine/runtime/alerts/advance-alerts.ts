@@ -1,6 +1,7 @@
 import type { AlertRecord } from '../../adapters/prisma/store'
 import { isOutage } from '../../protocol/health/findings/causes'
 import { cardOf, type Finding, publicSubjectOf } from '../../protocol/health/findings/finding'
+import { DROPPED_BEFORE_UPGRADE, OPEN_ITEMS_PREFIX } from '../../protocol/health/open-items'
 import { ALERT_COOLDOWN_MS, isDue, markAlertSent, nextAlertState } from './alert-state'
 import type { FoundIncident } from './incidents-of'
 import { isReplacedCause, withItemRecovery } from './item-recoveries'
@@ -71,6 +72,7 @@ function isOldStreak(change: Change): boolean {
   return wasSymptom(change) && (change.finding?.failedMs ?? Number.POSITIVE_INFINITY) <= causeEndedMs
 }
 const wasAnnounced = ({ state }: AlertRecord): boolean => state === 'told' || state === 'over'
+const hasAnnouncedItems = ({ alert }: Change): boolean => alert.subject.startsWith(OPEN_ITEMS_PREFIX) && wasAnnounced(alert)
 
 /** Decides whether a cause begins an outage, or continues one that the owner knows of. */
 function advanceCause(change: Change, finding: Finding, symptoms: Change[], all: Change[], nowMs: number): AlertRecord {
@@ -87,6 +89,8 @@ function advanceCause(change: Change, finding: Finding, symptoms: Change[], all:
   if (hasReturned && !staysTold) return { ...own, state: 'new', sinceMs: nowMs, nextMs: cooledMs }
   if (known?.state === 'rest' && known.outage && known.outage !== finding.card) own.nextMs = nowMs
   if (alert.state === 'told') return (isOutage(finding) || wasOnlyAlert) && alert.outage ? alert : own
+  // These rows were announced under their former cause. Its recovery waits for them, as it does whenever items only change their cause.
+  if (finding.itemCause === DROPPED_BEFORE_UPGRADE && all.some(hasAnnouncedItems)) return markAlertSent(own, nowMs)
   if (wasSymptom(change) && !isOutage(finding)) return { ...own, nextMs: Math.max(alert.nextMs, nowMs + AFTERMATH_MS) }
   if (isOldStreak(change) || (wasSymptom(change) && over.length > 0)) return alert
   // A stall can be recognised after its symptom was announced. So can any cause of an alert from 0.4.0, which has no `outage`, and
