@@ -107,9 +107,15 @@ describe('a blank cell in a column that names the asset', () => {
     expect(pays(unused, confirm(unused, graphFor(unused)))).toEqual(['paid'])
   })
 
-  it('is paid by a job that sends coins', () => {
-    const text = listOf('token', ['USDC', '', ''])
-    const graph = graphFor(text, COINS)
+  it.each([
+    ['a job that sends coins', 'token', 'USDC', COINS, 3],
+    ['a job that sends coins', 'currency', 'USDC', COINS, 3],
+    ['a job that sends coins', 'ccy', 'USDC', COINS, 3],
+    ['version 2 for coins', 'currency', 'USDC', COINS, 2],
+    ['version 2 for a token', 'currency', 'EUR', {}, 2],
+  ])('is paid by %s in “%s”', (_, column, other, settings, version) => {
+    const text = listOf(column, [other, '', ''])
+    const graph = graphFor(text, settings, version)
     for (const job of [graph, confirm(text, graph, { currency: [] })]) expect(pays(text, job)).toEqual([NO, 'paid', 'paid'])
   })
 })

@@ -57,7 +57,7 @@ function assetColumnsOf(rows: readonly Json[], { reads, checksAssets }: PayList,
 function proposeCurrencyField({ rows, list, choices, questions }: Sample, token: string): CurrencyFields {
   const { reads, confirmed } = list
   const cellsOf = (field: string) => rows.map((row) => writtenCell(row, field) ?? '')
-  const { addresses, names, incomplete } = assetColumnsOf(rows, list, {})
+  const { addresses, names } = assetColumnsOf(rows, list, {})
   const withNames = names.filter((field) => cellsOf(field).some((cell) => cell !== '' && !identifiesAsset(cell)))
   const found = [...new Set([...rows.flatMap((row) => currencyFieldsOf(row, reads, {})), ...withNames, ...addresses])]
   const own = addresses.filter((field) => cellsOf(field).some((cell) => assetAt(cell) === token))
@@ -76,8 +76,12 @@ function proposeCurrencyField({ rows, list, choices, questions }: Sample, token:
       text: 'Which column has the currency of the amount?',
       options: [...candidates, ''].map((currencyField) => ({ label: currencyField || 'None of these', choices: { currencyField } })),
     })
-  const leavesCoinBlank = (field: string) => token === zeroAddress && names.includes(field) && incomplete.includes(field)
-  const isStated = (field: string | undefined) => field !== undefined && cellsOf(field).some(Boolean) && !leavesCoinBlank(field)
+  function isStated(field: string | undefined): boolean {
+    const filled = field === undefined ? 0 : cellsOf(field).filter(Boolean).length
+    if (!list.checksAssets) return filled * 2 > rows.length
+    // A blank cell may stand for the chain’s coin, so a job that sends coins pays its row, and a job for a token refuses it.
+    return filled > 0 && (token !== zeroAddress || filled === rows.length)
+  }
   // A row without an address is for the chain’s coin, so a token’s rows must fill such a column, however few of them there are.
   const [required] = token === zeroAddress ? [] : [...own, ...addresses.filter((field) => !isIgnored(field))]
   const currencyField = (chosen ?? [confirmed?.currencyField, ...candidates].find(isStated)) || required

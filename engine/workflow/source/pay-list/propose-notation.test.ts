@@ -10,7 +10,11 @@ const OTHER_TOKEN = readsOf(VAULT)
 /** Returns the proposal, or else the choices that are asked for. */
 function decide(propose, rows, earlier = undefined, choices = {}) {
   const questions = []
-  const list = { reads: readsOf(TOKEN), confirmed: earlier && { ...readsOf(TOKEN), currency: [], idCase: 'mixed', ...earlier } }
+  const list = {
+    reads: readsOf(TOKEN),
+    checksAssets: true,
+    confirmed: earlier && { ...readsOf(TOKEN), currency: [], idCase: 'mixed', ...earlier },
+  }
   const proposal = propose({ rows, list, choices, questions })
   return questions.length > 0 ? `ask ${questions.map(({ choice }) => choice)}` : proposal
 }
