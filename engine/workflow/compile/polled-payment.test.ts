@@ -25,3 +25,31 @@ test.each([
   )
   expect(isListOfEveryRun(bundleOf(graph).content, catalogue, 'pay')).toBe(expected)
 })
+
+test.each([
+  ['chooses one of them', ['which.true > a.run', 'which.false > b.run'], false],
+  ['can leave one of them out', ['which.true > a.run', 'start.run > b.run'], false],
+  ['starts both or neither', ['which.true > a.run', 'which.true > b.run'], true],
+  ['only lets them be paid', ['start.run > a.run', 'start.run > b.run', 'which.true > pay.run'], true],
+])('two merged lists, where a condition on the event %s', (_, wires, expected) => {
+  const graph = graphOf(
+    {
+      start: ['chain-event@3', event],
+      which: ['condition@1', { operator: 'gt', right: '1' }],
+      a: ['http-fetch@6', { url: 'https://pay.test/a' }],
+      b: ['http-fetch@6', { url: 'https://pay.test/b' }],
+      merge: ['merge@1'],
+      agree: ['identical@1'],
+      pay: ['safe-calls@2', payListSettings()],
+    },
+    [
+      'start.amount > which.left',
+      'a.body > merge.value1',
+      'b.body > merge.value2',
+      'merge.value > agree.value',
+      'agree.value > pay.items',
+      ...wires,
+    ],
+  )
+  expect(isListOfEveryRun(bundleOf(graph).content, catalogue, 'pay')).toBe(expected)
+})

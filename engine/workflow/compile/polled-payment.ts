@@ -1,3 +1,4 @@
+import { inputPorts } from '../../../bricks/kit'
 import { accountOf, type Content } from './accounts'
 import { type Catalogue, findBrick } from './catalogue'
 import { paymentIdOf } from './payment-id'
@@ -26,7 +27,32 @@ export function isListOfEveryRun(content: Content, catalogue: Catalogue, node: s
   if (polledPaymentOf(content, catalogue, node) !== 'list') return false
   const inputs = Object.keys(content.plan.steps.find(({ id }) => id === node)?.inputs ?? {}).filter((name) => name !== 'run')
   const upstream = inputs.flatMap((input) => stepsBehind(content, node, input))
-  return upstream.every(({ brick, version }) => findBrick(catalogue, brick, version)?.kind !== 'trigger')
+  const affected = stepsAffectedByTrigger(content, catalogue)
+  return upstream.every(({ id }) => !affected.has(id))
+}
+
+/**
+ * Returns the steps whose values depend on those of the trigger. A gate is a `run` wire from such a step, and only decides whether the steps
+ * behind it run. It affects a value where a brick such as Merge joins branches that have different gates.
+ */
+function stepsAffectedByTrigger({ plan }: Content, catalogue: Catalogue): Set<string> {
+  const triggers = plan.steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.kind === 'trigger').map(({ id }) => id)
+  const affected = new Set(triggers)
+  const gates = new Map<string, ReadonlySet<string>>()
+  function gatesOf({ node, port }: { node: string; port: string }): string[] {
+    const isGate = affected.has(node) && !(triggers.includes(node) && port === 'run')
+    return [...(gates.get(node) ?? []), ...(isGate ? [`${node}.${port}`] : [])]
+  }
+  for (const { id, brick, version, config, inputs } of plan.steps) {
+    const definition = findBrick(catalogue, brick, version)
+    const ports = definition && inputPorts(definition, config)
+    const values = Object.entries(inputs).filter(([name]) => name !== 'run')
+    const isJoin = values.some(([name]) => ports?.[name]?.absent === 'omit')
+    const hasDifferentGates = new Set(values.map(([, from]) => [...new Set(gatesOf(from))].sort().join())).size > 1
+    if ((isJoin && hasDifferentGates) || values.some(([, from]) => affected.has(from.node))) affected.add(id)
+    gates.set(id, new Set(Object.values(inputs).flatMap(gatesOf)))
+  }
+  return affected
 }
 
 /** Returns the steps whose values reach one input of a step. */
