@@ -209,8 +209,17 @@ test('a held row is reported once for each cause, by its own run first', () => {
 
 describe('the rows of an earlier release', () => {
   const item = { slot: 0, cause: 'safe_short_of_funds', reason: 'It failed.', remedy: '' }
-  const adopt = (rows, number, requests, hasLaterRun = true) =>
-    applyAdoption(rows, NONE, { run: runOf(number), item, isPolled: true, requests, hasLaterRun, atMs: number })
+  const adopt = (rows, number, requests, hasLaterRun = true, more = {}) =>
+    applyAdoption(rows, NONE, {
+      run: runOf(number),
+      item,
+      isPolled: true,
+      requests,
+      hasLaterRun,
+      records: new Map(),
+      atMs: number,
+      ...more,
+    })
   const a = requestFor('a', 5)
   const statesOf = (rows) => rows.map(({ state, cause }) => `${state} ${cause}`)
 
@@ -218,6 +227,13 @@ describe('the rows of an earlier release', () => {
     expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped row_dropped_before_upgrade'])
     expect(statesOf(poll(poll(adopt([], 1, [a]), 3, [held(a)]), 4, []))).toEqual(['dropped row_dropped'])
     expect(statesOf(poll(adopt([], 1, [a], false), 2, []))).toEqual(['dropped row_dropped'])
+  })
+
+  test('a polled report leaves out a row that was corrected and paid, but a message’s report does not', () => {
+    const [requests, records] = [[a, requestFor('b', 900)], new Map([[a.key, recordFor(4)]])]
+    const afterSync = (isPolled) => summarize(pay(adopt([], 1, requests, true, { records, isPolled }), 'a', 4, { id: 'a' }))
+    expect(afterSync(true)).toEqual(['a paid', 'b 900 held safe_short_of_funds report of run 1'])
+    expect(afterSync(false)).toContain('a 5 held safe_items_differ own item of run 1')
   })
 
   test('a report takes the rows that were due, and leaves those that a reading has judged since', () => {

@@ -16,9 +16,10 @@ import { outcomeOf } from '../../runs/outcome'
 import { loadSlotResults } from '../../runs/results/slot-results'
 import { loadBatchNames } from '../../runs/safe/batch-names'
 import { isPolledBy, paymentJobOf } from '../../runs/safe/list-job'
+import { readUsedKeys } from './read-used-keys'
 import { loadRecoveredPayments } from './record-payments'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'clock' | 'log'>
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'chains' | 'clock' | 'log'>
 
 interface ReportPayments {
   job: PaymentJob
@@ -46,8 +47,9 @@ async function adoptItem(deps: Deps, released: ReleasedReport): Promise<void> {
   const { job, isPolled, requests, hasIds } = payments
   const item = { ...released, key: hasIds ? PAYMENTS_ITEM_KEY : released.key, remedy: adviceOf(released, payments) }
   const keys = requests.map(({ key }) => key)
+  const records = await readUsedKeys(deps, job, isPolled ? requests : [])
   await store.changePayments(job, keys, clock.nowMs(), (stored, activeRuns) =>
-    applyAdoption(stored, activeRuns, { run, item, isPolled, requests, hasLaterRun, atMs: openedMs }),
+    applyAdoption(stored, activeRuns, { run, item, isPolled, requests, hasLaterRun, records, atMs: openedMs }),
   )
   // The key changes only now, because an item with the new key is superseded while no payment points to it.
   const isOpen = await store.updateReleasedReport(item)
