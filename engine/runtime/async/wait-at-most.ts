@@ -6,9 +6,10 @@ export function waitAtMost<Result>(clock: Clock, ms: number, work: Promise<Resul
   return Promise.race([work, clock.sleep(ms, { until }).then(() => undefined)])
 }
 
-/** Waits for `work` until `signal` is aborted, so that a slow node does not delay a shutdown. */
-export const untilAborted = (signal: AbortSignal, work: Promise<void>): Promise<unknown> =>
+/** Waits for `work` until `signal` is aborted, so that a slow node does not delay a shutdown. It then returns undefined. */
+export const untilAborted = <Result>(signal: AbortSignal, work: Promise<Result>): Promise<Result | undefined> =>
   new Promise((resolve, reject) => {
-    signal.addEventListener('abort', resolve)
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', resolve))
+    const giveUp = () => resolve(undefined)
+    signal.addEventListener('abort', giveUp)
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', giveUp))
   })

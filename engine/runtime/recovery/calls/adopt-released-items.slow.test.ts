@@ -1,5 +1,5 @@
 import { parseEther, stringify } from 'viem'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { jobKeyOf, PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
 import { manualCallsGraph } from '../../../workflow/compile/safe-calls.fixture'
 import { outcomeOf } from '../../runs/outcome'
@@ -9,11 +9,13 @@ import { readShortfalls } from '../../runs/safe/read-shortfall'
 import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { adoptReleasedItems } from './adopt-released-items'
+import { startRecallLoop } from './recall-loop'
+import { recordRecoveredPayments } from './record-payments'
 
 const payments = await openPayments()
 afterAll(() => payments.close())
 const { query } = payments
-const { deps } = payments.coordinator
+const { deps, clock } = payments.coordinator
 
 const PAY = { action: 'pay', allowance: '10' }
 const listGraph = (safe) => payments.listGraph(safe, { calls: [PAY] }, 1)
@@ -65,7 +67,21 @@ test('the item of a pruned run stays as it is, unless the nodes have returned it
   const { triggerKey, dueMs, input } = run
   const call = { ...signed, signatures: [], signedAct, run: { triggerKey, dueMs, input }, kind: 'stateless' }
   await deps.store.saveRecoveredCall({ call, isCounted: false }, null)
+  const mayStoreItem = () => recordRecoveredPayments(deps, call, { run: run.id }, { slot: 0 })
+  expect(await mayStoreItem(), 'the new key would close an item without payments').toBe(false)
   await adoptReleasedItems(deps)
   expect(await items()).toEqual([{ ...released, key: PAYMENTS_ITEM_KEY, remedy: 'Other advice.' }])
   expect(await rows()).toMatchObject([{ state: 'held' }, { state: 'held' }])
+  expect(await mayStoreItem()).toBe(true)
+})
+
+test('an adoption that has failed is tried again', async () => {
+  const { run, rows } = await failAsReleased(listGraph, true)
+  const [chains, log] = [new Map(), vi.fn()]
+  const loop = startRecallLoop({ ...deps, chains, log })
+  onTestFinished(loop.stop)
+  await expect.poll(() => log.mock.calls.join()).toContain(run.id)
+  expect(await rows()).toEqual([])
+  for (const [id, chain] of deps.chains) chains.set(id, chain)
+  await expect.poll(() => clock.advance(5_000).then(rows)).toHaveLength(2)
 })

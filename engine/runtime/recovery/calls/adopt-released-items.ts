@@ -28,14 +28,23 @@ interface ReportPayments {
   hasIds: boolean
 }
 
-/** Gives such items their payments. Each keeps its run, slot, time and cause, so no alert is sent. One that cannot be read stays as it is. */
-export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Promise<void> {
+/**
+ * Gives such items their payments. Each keeps its run, slot, time and cause, so no alert is sent. One whose run was pruned stays as it is.
+ * Returns false if an error has left work for another attempt.
+ */
+export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Promise<boolean> {
+  let isComplete = true
+  const logFailure = (subject: string) => (error: unknown) => {
+    isComplete = false
+    deps.log(`Reading the payments of ${subject}: ${Fault.from(error).message}`)
+  }
   for (const item of await deps.store.releasedReports()) {
-    if (signal?.aborted) return
+    if (signal?.aborted) return false
     // The ids of such a report are used, so the chain’s record would close its item although the owner must judge the difference.
     if (item.cause === 'safe_items_differ') continue
-    await adoptItem(deps, item).catch((error: unknown) => deps.log(`Reading the payments of run ${item.run}: ${Fault.from(error).message}`))
+    await adoptItem(deps, item).catch(logFailure(`run ${item.run}`))
   }
+  return isComplete
 }
 
 async function adoptItem(deps: Deps, released: ReleasedReport): Promise<void> {

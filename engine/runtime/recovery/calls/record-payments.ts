@@ -1,6 +1,7 @@
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import type { NewOpenItem, NewRun, RunRecord } from '../../../interfaces'
 import type { KeptCall } from '../../../protocol/attest/kept-call'
+import { hasPayments } from '../../../protocol/payments/apply-failure'
 import { requestOf } from '../../../protocol/payments/requests'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../../protocol/schedule/queue'
@@ -11,11 +12,20 @@ import { loadVersion } from '../../runs/load'
 import { paymentJobOf } from '../../runs/safe/list-job'
 import { recordFailure } from '../../runs/safe/record-failure'
 
-/** Records the payments of a recovered call before its item is first opened. Returns false if they are all settled, so that it needs none. */
+/**
+ * Records the payments of a recovered call before its item is first opened, and returns whether to store the item. It needs none if they are
+ * all settled. An earlier release’s item stays as it is until it is adopted, because its new key would close it while it has no payments.
+ */
 export async function recordRecoveredPayments(deps: RuntimeDeps, call: KeptCall, holder: NewRun, item: NewOpenItem): Promise<boolean> {
   const { store } = deps
   const batch = batchOf({ receiver: call.report.receiver, payload: call.payload })
-  if (!batch || (await store.itemState(holder.run, item.slot))) return true
+  if (!batch) return true
+  const known = await store.itemState(holder.run, item.slot)
+  if (known) {
+    if (known.closedAs !== null || !isKeyed(batch)) return true
+    const job = paymentJobOf({ deploymentId: call.report.deployment }, { ...batch, chain: call.chain })
+    return hasPayments(await store.unpaidPayments(job), holder.run, item.slot)
+  }
   await store.recordRun(holder)
   const run = await store.run(holder.run)
   if (!run) return true
