@@ -5,6 +5,7 @@ import { applyAdoption } from './apply-adoption'
 import { applyDone } from './apply-done'
 import { applyFailure } from './apply-failure'
 import { applyJobRemoval } from './apply-job-removal'
+import { applyListAdoption } from './apply-list-adoption'
 import { applyReading } from './apply-reading'
 import { isHeldRowUnreported, withReport } from './claim-reports'
 import { isDone, isOwnItem } from './payment'
@@ -234,6 +235,23 @@ describe('the rows of an earlier release', () => {
     const afterSync = (isPolled) => summarize(pay(adopt([], 1, requests, true, { records, isPolled }), 'a', 4, { id: 'a' }))
     expect(afterSync(true)).toEqual(['a paid', 'b 900 held safe_short_of_funds report of run 1'])
     expect(afterSync(false)).toContain('a 5 held safe_items_differ own item of run 1')
+  })
+
+  test('a list that a trigger only starts takes over its rows, and leaves those of a message', () => {
+    const first = receive(
+      [],
+      1,
+      [a, requestFor('b', 9), requestFor('c', 3)].map((request) => held(request)),
+    )
+    const migrated = receive(receive(first, 2, [held(requestFor('a', 6))]), 3, [held(requestFor('m', 1))])
+    const records = new Map([[keyOf('c'), recordFor(4)]])
+    const adopted = applyListAdoption(migrated, { runs: new Set([runOf(1).id, runOf(2).id]), records, newestRun: 3 })
+    expect(summarize(pay(poll(pay(adopted, 'c', 4, { id: 'c' }), 4, [requestFor('a', 7)]), 'a', 7))).toEqual([
+      'a 7 paid',
+      'b 9 dropped row_dropped_before_upgrade own item of run 1',
+      'c paid',
+      'm 1 held safe_short_of_funds own item of run 3',
+    ])
   })
 
   test('a report takes the rows that were due, and leaves those that a reading has judged since', () => {

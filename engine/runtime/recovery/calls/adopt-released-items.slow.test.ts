@@ -85,3 +85,14 @@ test('an adoption that has failed is tried again', async () => {
   for (const [id, chain] of deps.chains) chains.set(id, chain)
   await expect.poll(() => clock.advance(5_000).then(rows)).toHaveLength(2)
 })
+
+test('the report and the migrated rows of a list that an event only starts are polled', async () => {
+  const { id, run, rows } = await failAsReleased(listGraph, true)
+  await query(`update run set kind = 'event' where id = $1`, [run.id])
+  const polled = { isPolled: true, variant: '', itemRunId: run.id }
+  await adoptReleasedItems(deps)
+  expect(await rows()).toMatchObject([polled, polled])
+  await query('update payment set is_polled = false, variant = calls_hash where deployment_id = $1', [id])
+  await adoptReleasedItems(deps)
+  expect(await rows()).toMatchObject([polled, polled])
+})

@@ -15,7 +15,8 @@ import { isPrepared, withVersion } from '../../runs/load'
 import { outcomeOf } from '../../runs/outcome'
 import { loadSlotResults } from '../../runs/results/slot-results'
 import { loadBatchNames } from '../../runs/safe/batch-names'
-import { isPolledBy, paymentJobOf } from '../../runs/safe/list-job'
+import { isStepPolled, paymentJobOf } from '../../runs/safe/list-job'
+import { adoptListRows } from './adopt-list-rows'
 import { readUsedKeys } from './read-used-keys'
 import { loadRecoveredPayments } from './record-payments'
 
@@ -37,6 +38,11 @@ export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Prom
   const logFailure = (subject: string) => (error: unknown) => {
     isComplete = false
     deps.log(`Reading the payments of ${subject}: ${Fault.from(error).message}`)
+  }
+  // Rows come first, because a report leaves a row alone if both are polled.
+  for (const { version, endedRuns: _, ...job } of await deps.store.jobsWithUnpaidPayments(0)) {
+    if (signal?.aborted) return false
+    await adoptListRows(deps, job, version).catch(logFailure(`deployment ${job.deployment}`))
   }
   for (const item of await deps.store.releasedReports()) {
     if (signal?.aborted) return false
@@ -87,7 +93,7 @@ async function replayReport(deps: Deps, run: RunRecord, slot: number): Promise<R
   const unpaid = batch.items.filter((_, index) => review?.open.includes(index) ?? true)
   return {
     job: paymentJobOf(run, { ...batch, chain: report.chain }),
-    isPolled: isPolledBy(run, lists?.get(report.node)),
+    isPolled: isStepPolled(deps, loaded, report.node, lists?.get(report.node)),
     requests: unpaid.map((one) => requestOf({ ...one, id: ids.get(one.key) }, account?.allowances ?? [])),
     hasIds: isKeyed(batch),
   }

@@ -7,9 +7,10 @@ import { triggerOf } from '../../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../../protocol/schedule/queue'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { accountOf } from '../../../workflow/compile/accounts'
+import { isListOfEveryRun } from '../../../workflow/compile/polled-payment'
 import type { RuntimeDeps } from '../../deps'
 import { loadVersion } from '../../runs/load'
-import { paymentJobOf } from '../../runs/safe/list-job'
+import { paymentJobOf, stepOfJob } from '../../runs/safe/list-job'
 import { recordFailure } from '../../runs/safe/record-failure'
 
 /**
@@ -46,9 +47,13 @@ export async function loadRecoveredPayments(
     account?.chain === chain ? (accountOf(content, catalogue, node)?.allowances ?? []) : [],
   )
   const trigger = triggerOf(content, catalogue)
+  const job = paymentJobOf(run, { ...batch, chain })
+  const node = stepOfJob(content, job)
+  // A recovered run has no kind that says what started it, but its version’s trigger does.
+  const readsAfterTrigger = node !== undefined && isListOfEveryRun(content, catalogue, node)
   return {
-    job: paymentJobOf(run, { ...batch, chain }),
-    isPolled: trigger !== null && !isQueuedTrigger(trigger),
+    job,
+    isPolled: trigger !== null && (!isQueuedTrigger(trigger) || readsAfterTrigger),
     requests: batch.items.map((one) => requestOf(one, allowances)),
   }
 }

@@ -1,9 +1,10 @@
 import type { AccountList, SettleAccount } from '../../../../bricks/kit/definition/account'
 import type { PaymentJob } from '../../../protocol/payments/payment'
 import { RUN_KINDS } from '../../../protocol/record/run-status'
+import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { isListOfEveryRun } from '../../../workflow/compile/polled-payment'
 import type { RuntimeDeps } from '../../deps'
-import type { PreparedRun } from '../load'
+import type { LoadedRun, PreparedRun } from '../load'
 
 /** One pay list of a run that is choosing its due rows. */
 export interface ListJob {
@@ -25,7 +26,7 @@ export const isPolledBy = ({ kind }: Pick<PreparedRun['run'], 'kind'>, list: Pic
 /** Like {@link isPolledBy}, for one step. Its list is polled too if the run’s message or event has only started the reading. */
 export function isStepPolled(
   { catalogue }: Pick<RuntimeDeps, 'catalogue'>,
-  { run, bundle }: Pick<PreparedRun, 'run' | 'bundle'>,
+  { run, bundle }: Pick<LoadedRun, 'run' | 'bundle'>,
   node: string,
   list?: Pick<AccountList, 'round'>,
 ): boolean {
@@ -38,3 +39,7 @@ export const paymentJobOf = (
   { deploymentId }: Pick<PreparedRun['run'], 'deploymentId'>,
   { chain, safe, job }: Omit<PaymentJob, 'deployment'>,
 ): PaymentJob => ({ deployment: deploymentId, chain, safe, job })
+
+/** Returns the step that pays a job, if a version has one. */
+export const stepOfJob = ({ settlements }: LoadedRun['bundle']['content'], job: PaymentJob): string | undefined =>
+  settlements.find(({ account }) => account && jobKeyOf(account) === jobKeyOf(job))?.node
