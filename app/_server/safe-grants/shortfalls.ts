@@ -30,7 +30,7 @@ export async function findShortfalls(
   return items.map((item) => shortfallOfItem(item, safes))
 }
 
-/** Only they can see all of the owner’s deployments. */
+/** A shortfall may name the amounts of the owner’s other deployments, which only the owner and admins may see. */
 async function isOwnerOrAdmin(request: RequestWithHeaders, id: string): Promise<boolean> {
   if ((await callerOf(request)).role === 'admin') return true
   const [deployment, owners] = await Promise.all([deploymentOf(`deployment:${id}`), ownersOf(request)])

@@ -88,7 +88,8 @@ function updateUnlisted(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, row: Pa
   if (record) {
     const awaitsFinality = !rows.done(row.key) && row.variant !== CHANGED && row.callsHash === record.callsHash
     if (awaitsFinality && row.state !== 'due') rows.set({ ...row, state: 'due' })
-    // The list shows this id as it was paid, or it would have a request. Other stored calls are from before a correction that a restore lost.
+    // A used id that is listed without a request has the calls that were paid. If the stored row has other calls, a restore has lost their
+    // correction, so the row is outdated.
     const isListedAsPaid = row.isPolled && row.variant === '' && whole?.keys.has(row.key) && !isMarkedDone(record)
     if (isListedAsPaid && row.callsHash !== record.callsHash && !isInFlight(row, activeRuns)) rows.delete(row)
     return

@@ -10,6 +10,7 @@ import { graphOf } from '../../workflow/compile/safe-calls.fixture'
 import { CHAIN } from '../coordinator/queue.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
+import { syncPayments } from '../payments/sync/sync-payments'
 import { newRun } from '../runs/new-run'
 import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
 import { tick } from '../scheduler/tick'
@@ -207,4 +208,19 @@ test('a skipped id that comes from a counter is an open item', async () => {
   await job.payday('10')
   await job.payday('10')
   expect([await job.paid(), await job.items()]).toMatchObject([10, [{ reason: expect.stringContaining('from the state of count') }]])
+})
+
+test('a payday is checked as soon as the search finds its id used', async () => {
+  const job = await openJob({ owedEachTime: true })
+  const { dueMs } = await job.payday(undefined)
+  expect(await job.items()).toHaveLength(1)
+  const key = keccak256(stringToHex(new Date(dueMs).toISOString()))
+  await job.safe.callModule(encodeFunctionData({ abi: safeCallsAbi, functionName: 'markDone', args: [job.account.job, [key]] }))
+  await installation.node?.finalize()
+  const isDue = async () =>
+    (await query('select check_ms <= $2 as due from payday where deployment_id = $1', [job.queue.id, clock.nowMs()]))[0].due
+  expect(await isDue()).toBe(false)
+  await syncPayments(deps)
+  expect(await isDue()).toBe(true)
+  expect(await job.items()).toEqual([])
 })

@@ -170,7 +170,7 @@ test('an id that an outsider has delivered first never gets the relayer’s tran
   expect((await job.rows())[1]).toMatchObject({ id: '2', run_id: run, tx_hash: sent.transactionHash })
 })
 
-test('each payment without an id is a row, also when an outsider redelivers it', async () => {
+test('each payment without an id is a row, also when an outsider redelivers it, which wakes its failed run', async () => {
   const job = await openJob(tipGraph)
   await job.run()
   const run = await job.start()
@@ -181,6 +181,7 @@ test('each payment without an id is a row, also when an outsider redelivers it',
   await miner.revert({ id: snapshot })
   await job.safe.revoke(job.account.job)
   await job.safe.wallet.send({ to: ANCHOR_ADDRESS, data })
+  expect((await job.finish(run)).run.status).toBe('failed')
   await job.safe.grant(job.account, job.forwarder)
   const [report, payload] = decodeFunctionData({ abi: anchorAbi, data }).args
   const { deployment, slot, receiver, deliveryGas, validUntil } = report
@@ -189,8 +190,12 @@ test('each payment without an id is a row, also when an outsider redelivers it',
     to: ANCHOR_ADDRESS,
     data: encodeFunctionData({ abi: anchorAbi, functionName: 'redeliver', args }),
   })
-  await job.finish(run)
+  const isDue = async () => (await query('select wake_ms <= $2 as due from run where id = $1', [run, clock.nowMs()]))[0].due
+  // A run that has failed for long is checked only every few minutes.
+  await query('update run set wake_ms = $2 where id = $1', [run, clock.nowMs() + 600_000])
   await sync()
+  expect(await isDue()).toBe(true)
+  await job.until(run, (detail) => detail.run.status === 'settled', true)
   expect(await job.rows()).toMatchObject([
     { id: null, run_number: 1 },
     { id: null, run_number: 2, tx_hash: sent.transactionHash },
