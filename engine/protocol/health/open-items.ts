@@ -21,9 +21,6 @@ export function describeOpenItems(count: number, total?: number): string {
   return `Accepted work was not carried out: ${formatCapped(count)} ${count === 1 ? 'item is' : 'items are'} open${share}.`
 }
 
-/** The cause of a row that may have left its list under a release up to 0.5.0. The alert about its former cause has announced it. */
-export const DROPPED_BEFORE_UPGRADE = 'row_dropped_before_upgrade'
-
 /** The key of the open item that tells senders to repeat their messages. */
 export const MESSAGES_LOST = 'messages_lost'
 

@@ -1,10 +1,9 @@
 import type { Hex } from 'viem'
-import { DROPPED_BEFORE_UPGRADE } from '../health/open-items'
 import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
 import { UNREAD } from './claim-reports'
 import { type Hold, hasId, isDone, isInFlight, isOwnItem, newPayment, type Payment, type PaymentRequest, withOwnItem } from './payment'
 import { PaymentRows } from './payment-rows'
-import { beingPaid, ROW_DROPPED, rowDropped } from './texts'
+import { beingPaid, DROPPED_BEFORE_UPGRADE, ROW_DROPPED, rowDropped } from './texts'
 import { CHANGED, contentOf, variantOf } from './variants'
 
 /** What one run has read from a source or a message for one job, before anybody signs. */

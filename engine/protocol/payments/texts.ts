@@ -31,6 +31,9 @@ export const runEnded = (row: Payment, run: { number: number; reason: string }):
 
 export const ROW_DROPPED = 'row_dropped'
 
+/** The cause of a row that may have left its list under a release up to 0.5.0. The alert about its former cause has announced it. */
+export const DROPPED_BEFORE_UPGRADE = 'row_dropped_before_upgrade'
+
 export const rowDropped = (row: Payment): Hold => ({
   cause: ROW_DROPPED,
   reason: reasonOf(row, 'The row has left the list unpaid.'),
