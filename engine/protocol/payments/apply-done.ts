@@ -32,7 +32,7 @@ export const rowOfCall = ({ txHash, logIndex }: DoneCall) => ({ key: zeroHash, v
 
 /**
  * Records what final blocks show. It is the only way to the states `paid` and `marked_done`, and can be repeated. An unpaid request for other
- * calls than were made is not settled by them, and stays as an open item.
+ * calls than were made stays as an open item, unless its source has corrected it.
  */
 export function applyDone(job: PaymentJob, stored: readonly Payment[], done: readonly (DoneId | DoneCall)[], atMs: number): Payment[] {
   const rows = new PaymentRows(stored)
@@ -54,6 +54,13 @@ const withDelivery = (row: Payment, { transfers, txHash, run }: Delivery): Payme
   runId: run?.id ?? row.runId,
   runNumber: run?.number ?? row.runNumber,
 })
+
+/**
+ * Whether a later reading than the row’s own has paid its id, so that the source has corrected it since. A run that the record lacks is
+ * later, because a restore has lost it. If the source still differs from the payment, its next reading says so.
+ */
+const isOutdated = ({ isPolled, variant, runNumber }: Payment, { run }: DoneId): boolean =>
+  isPolled && variant === '' && (run === undefined || run.number > (runNumber ?? 0))
 
 function settleId(job: PaymentJob, rows: PaymentRows, done: DoneId, atMs: number): void {
   const { key, record } = done
@@ -80,7 +87,7 @@ function settleId(job: PaymentJob, rows: PaymentRows, done: DoneId, atMs: number
     // The item of a list’s row advises a mark, whereas a single payment’s id may have been marked for other work.
     const outlivesMark = row.variant === reusedVariantOf(row) && !isOwnItem(row)
     if (wasListedAfterPayment && (outlivesMark || !isMarkedDone(record))) continue
-    const isSettled = isMarkedDone(record) || row.callsHash === null || row.callsHash === record.callsHash
+    const isSettled = isMarkedDone(record) || row.callsHash === null || row.callsHash === record.callsHash || isOutdated(row, done)
     const isExplained = row.variant !== '' && row.cause === 'safe_items_differ'
     if (isSettled) rows.delete(row)
     else if (!isExplained) {

@@ -103,7 +103,12 @@ describe('a failed report', () => {
 
   test('that an outsider delivers after a correction leaves the corrected row open', () => {
     const corrected = poll(failed, 2, [held(requestFor('b', 410))]).filter(({ id }) => id === 'b')
-    expect(summarize(pay(corrected, 'b', 4100))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])
+    expect(summarize(pay(corrected, 'b', 4100, { run: runOf(1) }))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])
+  })
+
+  test.each([runOf(2), undefined])('leaves no item for a row that a later or a lost run has paid with corrected values', (run) => {
+    const stale = failed.filter(({ id }) => id === 'b')
+    expect(summarize(pay(stale, 'b', 410, { run }))).toEqual(['b paid'])
   })
 
   test('is followed by its retry, which finds the same rows', () => {
@@ -159,7 +164,7 @@ describe('the chain', () => {
         for (const [at, { kind, request }] of steps.entries()) {
           const { id, transfers } = request
           const amount = Number(transfers[0].amount)
-          if (kind === 'pay') rows = pay(rows, id, chain.set(id, chain.get(id) ?? amount).get(id), { id })
+          if (kind === 'pay') rows = pay(rows, id, chain.set(id, chain.get(id) ?? amount).get(id), { id, run: runOf(0) })
           else if (kind === 'fail') rows = fail(poll(rows, at + 1, [request]), at + 1, [request])
           else rows = poll(rows, at + 1, [kind === 'held' && chain.get(id) !== amount ? held(request) : request])
           if (kind !== 'pay') listed.set(id, amount)
