@@ -224,3 +224,17 @@ test('a payday is checked as soon as the search finds its id used', async () => 
   expect(await isDue()).toBe(true)
   expect(await job.items()).toEqual([])
 })
+
+test('an item that a restore brings back closes once the payday’s late run is known', async () => {
+  const job = await openJob({ owedEachTime: true })
+  await job.payday(undefined)
+  const [item] = await job.items()
+  const [backup] = await query('select to_jsonb(payday) as row from payday where deployment_id = $1 and has_item', [job.queue.id])
+  amount = '10'
+  await job.pay(item)
+  await job.items()
+  await query('delete from payday where deployment_id = $1', [job.queue.id])
+  await query('insert into payday select * from jsonb_populate_record(null::payday, $1)', [{ ...backup.row, check_ms: 0 }])
+  await query('update open_item set closed_ms = null, closed_as = null where run_id = $1', [item.run])
+  expect([await job.paid(), await job.items()]).toEqual([10, []])
+})

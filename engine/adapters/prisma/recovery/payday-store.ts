@@ -100,6 +100,9 @@ async function saveCheck(tx: Transaction, payday: Paydays, { run: runId, work, c
   await tx.$queryRaw`select 1 from deployment where id = ${payday.deployment} for update`
   const data = { runId, work, checkMs: checkMs ?? 0, hasItem: missed !== undefined }
   if ((await tx.payday.updateMany({ where, data })).count === 0) return
+  // A restore can bring back the item of an earlier attempt, while the nodes return the late run that had closed it.
+  const ofEarlierAttempts = { deploymentId: payday.deployment, key: `${PAYDAY_ITEM_PREFIX}${payday.fromMs}`, runId: { not: runId } }
+  await tx.openItem.deleteMany({ where: { ...ofEarlierAttempts, closedMs: null } })
   const sameWork = { deploymentId: payday.deployment, work, hasItem: true, fromMs: missed ? { not: payday.fromMs } : { lt: payday.fromMs } }
   const others = work === null ? [] : await tx.payday.findMany({ where: sameWork })
   if (missed && others.length === 0) return openItem(tx, runId, missed)
