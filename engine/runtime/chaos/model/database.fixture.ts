@@ -14,6 +14,7 @@ export interface ListedItem {
   receiver: Hex | null
   canRetry: boolean
   key: string | null
+  cause: string | null
   reason: string
 }
 
@@ -74,7 +75,7 @@ export async function openModelDatabase(url: string, nodes: readonly Hex[]) {
       return rows.map(({ text }) => text)
     },
     async openItems(deployment: Hex): Promise<ListedItem[]> {
-      const text = `select run_id as run, slot, receiver, can_retry as "canRetry", key, reason from current_open_item
+      const text = `select run_id as run, slot, receiver, can_retry as "canRetry", key, cause, reason from current_open_item
         where deployment_id = $1 order by run_number, slot`
       return (await client.query<ListedItem>(text, [deployment])).rows
     },

@@ -65,8 +65,11 @@ function isFinalAsListed({ workflow }: Job, { transfers, calls }: FinalPayments,
 async function checkItems(world: World, copy: Copy, job: Job, final: FinalPayments) {
   // A restore gives an instalment’s id to other work, whose item rightly names a paid id.
   if (job.workflow.work === 'instalment') return
-  for (const { kind, receiver, orders, named, reason } of await listItems(world, copy, job)) {
-    if (kind !== 'own') continue
+  for (const { kind, run, cause, receiver, orders, named, reason } of await listItems(world, copy, job)) {
+    const isAboutMessages = cause === 'write_result_unknown'
+    // A report that is being sent again closes its item once the engine has seen it final, which a reorg delays by a turn.
+    const isBeingSent = (await copy.engine.store.run(run))?.status === 'settling'
+    if (kind !== 'own' || isAboutMessages || isBeingSent) continue
     const isFinal = (order: Order) => isFinalAsListed(job, final, order, reason)
     const isSpentReport = receiver !== null && orders.every(isFinal)
     for (const { id } of isSpentReport ? orders : named.filter(isFinal))
