@@ -3,7 +3,7 @@ import { isMarkedDone, type KeyRecord } from '../settle/safe-batch/batch'
 import { UNREAD } from './claim-reports'
 import { type Hold, hasId, isDone, isInFlight, isOwnItem, newPayment, type Payment, type PaymentRequest, withOwnItem } from './payment'
 import { PaymentRows } from './payment-rows'
-import { beingPaid, ROW_DROPPED, rowDropped } from './texts'
+import { beingPaid, DROPPED_BEFORE_UPGRADE, ROW_DROPPED, rowDropped } from './texts'
 import { CHANGED, contentOf, variantOf } from './variants'
 
 /** What one run has read from a source or a message for one job, before anybody signs. */
@@ -87,7 +87,8 @@ function updateUnlisted(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, row: Pa
   if (record) {
     const awaitsFinality = !rows.done(row.key) && row.variant !== CHANGED && row.callsHash === record.callsHash
     if (awaitsFinality && row.state !== 'due') rows.set({ ...row, state: 'due' })
-    // The list shows this id as it was paid, or it would have a request. Other stored calls are from before a correction that a restore lost.
+    // A used id that is listed without a request has the calls that were paid. If the stored row has other calls, a restore has lost their
+    // correction, so the row is outdated.
     const isListedAsPaid = row.isPolled && row.variant === '' && whole?.keys.has(row.key) && !isMarkedDone(record)
     if (isListedAsPaid && row.callsHash !== record.callsHash && !isInFlight(row, activeRuns)) rows.delete(row)
     return
@@ -101,9 +102,10 @@ function updateUnlisted(rows: PaymentRows, activeRuns: ReadonlySet<Hex>, row: Pa
   }
   const hasLeft = !whole.keys.has(row.key) && row.state !== 'dropped' && !rows.done(row.key) && !isInFlight(row, activeRuns)
   if (!hasLeft) return
-  // A row of an earlier release may have left long ago, unless a run has listed it since. It keeps its cause, so that it sends no new alert.
+  // A row of an earlier release may have left long ago, unless a run has listed it since. Its former cause must end, because an
+  // alert that stays open would silence the next row with that cause.
   const mayHaveLeftBefore = row.reportedBy[ROW_DROPPED] === row.runId
-  const hold = { ...rowDropped(row), ...(mayHaveLeftBefore && { cause: row.cause }) }
+  const hold = { ...rowDropped(row), ...(mayHaveLeftBefore && { cause: DROPPED_BEFORE_UPGRADE }) }
   const dropped: Payment = { ...row, ...hold, state: 'dropped', runId: run.id, runNumber: run.number }
   rows.set(row.dismissedMs === null ? withOwnItem(dropped, atMs) : dropped)
 }

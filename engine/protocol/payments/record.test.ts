@@ -5,6 +5,7 @@ import { applyAdoption } from './apply-adoption'
 import { applyDone } from './apply-done'
 import { applyFailure } from './apply-failure'
 import { applyJobRemoval } from './apply-job-removal'
+import { applyListAdoption } from './apply-list-adoption'
 import { applyReading } from './apply-reading'
 import { isHeldRowUnreported, withReport } from './claim-reports'
 import { isDone, isOwnItem } from './payment'
@@ -102,7 +103,12 @@ describe('a failed report', () => {
 
   test('that an outsider delivers after a correction leaves the corrected row open', () => {
     const corrected = poll(failed, 2, [held(requestFor('b', 410))]).filter(({ id }) => id === 'b')
-    expect(summarize(pay(corrected, 'b', 4100))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])
+    expect(summarize(pay(corrected, 'b', 4100, { run: runOf(1) }))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])
+  })
+
+  test.each([runOf(2), undefined])('leaves no item for a row that a later or a lost run has paid with corrected values', (run) => {
+    const stale = failed.filter(({ id }) => id === 'b')
+    expect(summarize(pay(stale, 'b', 410, { run }))).toEqual(['b paid'])
   })
 
   test('is followed by its retry, which finds the same rows', () => {
@@ -158,7 +164,7 @@ describe('the chain', () => {
         for (const [at, { kind, request }] of steps.entries()) {
           const { id, transfers } = request
           const amount = Number(transfers[0].amount)
-          if (kind === 'pay') rows = pay(rows, id, chain.set(id, chain.get(id) ?? amount).get(id), { id })
+          if (kind === 'pay') rows = pay(rows, id, chain.set(id, chain.get(id) ?? amount).get(id), { id, run: runOf(0) })
           else if (kind === 'fail') rows = fail(poll(rows, at + 1, [request]), at + 1, [request])
           else rows = poll(rows, at + 1, [kind === 'held' && chain.get(id) !== amount ? held(request) : request])
           if (kind !== 'pay') listed.set(id, amount)
@@ -209,15 +215,48 @@ test('a held row is reported once for each cause, by its own run first', () => {
 
 describe('the rows of an earlier release', () => {
   const item = { slot: 0, cause: 'safe_short_of_funds', reason: 'It failed.', remedy: '' }
-  const adopt = (rows, number, requests, hasLaterRun = true) =>
-    applyAdoption(rows, NONE, { run: runOf(number), item, isPolled: true, requests, hasLaterRun, atMs: number })
+  const adopt = (rows, number, requests, hasLaterRun = true, more = {}) =>
+    applyAdoption(rows, NONE, {
+      run: runOf(number),
+      item,
+      isPolled: true,
+      requests,
+      hasLaterRun,
+      records: new Map(),
+      atMs: number,
+      ...more,
+    })
   const a = requestFor('a', 5)
   const statesOf = (rows) => rows.map(({ state, cause }) => `${state} ${cause}`)
 
-  test('one that may have left before the upgrade keeps its cause, and one that was listed since gets a new one', () => {
-    expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped safe_short_of_funds'])
+  test('one that may have left before the upgrade gets a cause of its own, unless it was listed since', () => {
+    expect(statesOf(poll(adopt([], 1, [a]), 3, []))).toEqual(['dropped row_dropped_before_upgrade'])
     expect(statesOf(poll(poll(adopt([], 1, [a]), 3, [held(a)]), 4, []))).toEqual(['dropped row_dropped'])
     expect(statesOf(poll(adopt([], 1, [a], false), 2, []))).toEqual(['dropped row_dropped'])
+  })
+
+  test('a polled report leaves out a row that was corrected and paid, but a message’s report does not', () => {
+    const [requests, records] = [[a, requestFor('b', 900)], new Map([[a.key, recordFor(4)]])]
+    const afterSync = (isPolled) => summarize(pay(adopt([], 1, requests, true, { records, isPolled }), 'a', 4, { id: 'a' }))
+    expect(afterSync(true)).toEqual(['a paid', 'b 900 held safe_short_of_funds report of run 1'])
+    expect(afterSync(false)).toContain('a 5 held safe_items_differ own item of run 1')
+  })
+
+  test('a list that a trigger only starts takes over its rows, and leaves those of a message', () => {
+    const first = receive(
+      [],
+      1,
+      [a, requestFor('b', 9), requestFor('c', 3)].map((request) => held(request)),
+    )
+    const migrated = receive(receive(first, 2, [held(requestFor('a', 6))]), 3, [held(requestFor('m', 1))])
+    const records = new Map([[keyOf('c'), recordFor(4)]])
+    const adopted = applyListAdoption(migrated, { runs: new Set([runOf(1).id, runOf(2).id]), records, newestRun: 3 })
+    expect(summarize(pay(poll(pay(adopted, 'c', 4, { id: 'c' }), 4, [requestFor('a', 7)]), 'a', 7))).toEqual([
+      'a 7 paid',
+      'b 9 dropped row_dropped_before_upgrade own item of run 1',
+      'c paid',
+      'm 1 held safe_short_of_funds own item of run 3',
+    ])
   })
 
   test('a report takes the rows that were due, and leaves those that a reading has judged since', () => {

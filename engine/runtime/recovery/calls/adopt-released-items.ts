@@ -15,10 +15,12 @@ import { isPrepared, withVersion } from '../../runs/load'
 import { outcomeOf } from '../../runs/outcome'
 import { loadSlotResults } from '../../runs/results/slot-results'
 import { loadBatchNames } from '../../runs/safe/batch-names'
-import { isPolledBy, paymentJobOf } from '../../runs/safe/list-job'
+import { isStepPolled, paymentJobOf } from '../../runs/safe/list-job'
+import { adoptListRows } from './adopt-list-rows'
+import { readUsedKeys } from './read-used-keys'
 import { loadRecoveredPayments } from './record-payments'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'clock' | 'log'>
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'chains' | 'clock' | 'log'>
 
 interface ReportPayments {
   job: PaymentJob
@@ -27,14 +29,28 @@ interface ReportPayments {
   hasIds: boolean
 }
 
-/** Gives such items their payments. Each keeps its run, slot, time and cause, so no alert is sent. One that cannot be read stays as it is. */
-export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Promise<void> {
+/**
+ * Gives such items their payments. Each keeps its run, slot, time and cause, so no alert is sent. One whose run was pruned stays as it is.
+ * Returns false if an error has left work for another attempt.
+ */
+export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Promise<boolean> {
+  let isComplete = true
+  const logFailure = (subject: string) => (error: unknown) => {
+    isComplete = false
+    deps.log(`Reading the payments of ${subject}: ${Fault.from(error).message}`)
+  }
+  // Rows come first, because a report leaves a row alone if both are polled.
+  for (const { version, endedRuns: _, ...job } of await deps.store.jobsWithUnpaidPayments(0)) {
+    if (signal?.aborted) return false
+    await adoptListRows(deps, job, version).catch(logFailure(`deployment ${job.deployment}`))
+  }
   for (const item of await deps.store.releasedReports()) {
-    if (signal?.aborted) return
+    if (signal?.aborted) return false
     // The ids of such a report are used, so the chain’s record would close its item although the owner must judge the difference.
     if (item.cause === 'safe_items_differ') continue
-    await adoptItem(deps, item).catch((error: unknown) => deps.log(`Reading the payments of run ${item.run}: ${Fault.from(error).message}`))
+    await adoptItem(deps, item).catch(logFailure(`run ${item.run}`))
   }
+  return isComplete
 }
 
 async function adoptItem(deps: Deps, released: ReleasedReport): Promise<void> {
@@ -46,8 +62,9 @@ async function adoptItem(deps: Deps, released: ReleasedReport): Promise<void> {
   const { job, isPolled, requests, hasIds } = payments
   const item = { ...released, key: hasIds ? PAYMENTS_ITEM_KEY : released.key, remedy: adviceOf(released, payments) }
   const keys = requests.map(({ key }) => key)
+  const records = await readUsedKeys(deps, job, isPolled ? requests : [])
   await store.changePayments(job, keys, clock.nowMs(), (stored, activeRuns) =>
-    applyAdoption(stored, activeRuns, { run, item, isPolled, requests, hasLaterRun, atMs: openedMs }),
+    applyAdoption(stored, activeRuns, { run, item, isPolled, requests, hasLaterRun, records, atMs: openedMs }),
   )
   // The key changes only now, because an item with the new key is superseded while no payment points to it.
   const isOpen = await store.updateReleasedReport(item)
@@ -76,7 +93,7 @@ async function replayReport(deps: Deps, run: RunRecord, slot: number): Promise<R
   const unpaid = batch.items.filter((_, index) => review?.open.includes(index) ?? true)
   return {
     job: paymentJobOf(run, { ...batch, chain: report.chain }),
-    isPolled: isPolledBy(run, lists?.get(report.node)),
+    isPolled: isStepPolled(deps, loaded, report.node, lists?.get(report.node)),
     requests: unpaid.map((one) => requestOf({ ...one, id: ids.get(one.key) }, account?.allowances ?? [])),
     hasIds: isKeyed(batch),
   }
