@@ -23,17 +23,20 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
       if (fix.kind === 'keep-secret') return store.getState().set({ overlay: { kind: 'keep-secret', fix } })
       const { history, catalogue, compiled } = store.getState()
       const graph = history.present
-      const commitLoaded = (edit: Edit | undefined) =>
+      const commitLoaded = (edit: Edit | undefined, notes: readonly string[] = []) =>
         withBricks(store, ['sources', 'jump-limit'], () =>
           // The fix holds copies of settings, so it would undo an edit that was made during the download.
-          commitFix(store, fix, store.getState().history.present === graph ? edit : undefined, onApplied),
+          commitFix(store, fix, store.getState().history.present === graph ? edit : undefined, () => {
+            for (const note of notes) toast.info(note, { durationMs: 10_000 })
+            onApplied?.()
+          }),
         )
       const warn = (error: unknown) => toast.warn(toProblem(error).detail)
       if (fix.kind === 'use-sources')
-        return void importOnDemand(() => import('./edit/sources/replace-with-sources')).then(
-          ({ replaceWithSources }) => commitLoaded(replaceWithSources(graph, fix)),
-          warn,
-        )
+        return void importOnDemand(() => import('./edit/sources/replace-with-sources')).then(({ replaceWithSources }) => {
+          const replaced = replaceWithSources(graph, fix)
+          commitLoaded(replaced, replaced?.notes)
+        }, warn)
       const edit = applyFix(graph, fix, catalogue, compiled.views)
       if (!edit || fix.kind !== 'upgrade-node' || !loosensRange(graph, fix)) return commitFix(store, fix, edit, onApplied)
       importOnDemand(() => import('@/engine/workflow/source')).then(({ placeLoosenedRange }) => {

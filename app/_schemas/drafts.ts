@@ -9,6 +9,9 @@ export const draftRequestSchema = z.object({
     .record(z.string().max(500), z.string().max(4000))
     .default({})
     .meta({ description: 'Maps the id of a question or chip to the value of a choice, or to a free-text answer.' }),
+  recipe: z.boolean().optional().meta({
+    description: 'Builds a feed of a market price as the editor’s guide does, unless the text says when to run or write.',
+  }),
   responses: z
     .record(z.string().max(2000), z.strictObject({ status: z.int().min(100).max(599).default(200), body: z.string() }))
     .optional()

@@ -56,6 +56,10 @@ export const draftSchema = z.object({
   removed: z
     .array(z.object({ what: z.string(), secret: z.string().optional() }))
     .meta({ description: 'Keys and personal details that were removed, each with the name of the secret that replaces it.' }),
+  warnings: z
+    .array(z.string())
+    .optional()
+    .meta({ description: 'Present when a feed of a market price has a slow schedule or no Deviation.' }),
   sources: z.array(draftedSourceSchema).optional().meta({ description: 'Present when a sentence reads its value from URLs.' }),
   templates: z
     .array(

@@ -6,6 +6,7 @@ import type { Answers, Chip, Draft } from './draft'
 import type { KnownSources } from './draft-sources'
 import { draftJob, isJob } from './job'
 import { draftSentence, type Filled } from './sentence'
+import { withRecipe } from './with-recipe'
 
 const LIVE = { label: 'live markets', value: 'live' }
 const DEMO = { label: 'the demo market', value: 'demo' }
@@ -48,12 +49,16 @@ interface Options {
   filled?: Filled | undefined
   sampleReceiver?: string | undefined
   known?: KnownSources | undefined
+  /** Whether a feed of a market price gets its recipe, as far as the text leaves that open. */
+  recipe?: boolean | undefined
 }
 
 /** Drafts a sentence or a job, whichever the text is. @throws {Fault} `bad_request` for a graph, and what {@link draftJob} throws. */
-export function draftText(text: string, { fileName, filled, sampleReceiver, known, ...given }: Options): Draft {
+export function draftText(text: string, { fileName, filled, sampleReceiver, known, recipe = false, ...given }: Options): Draft {
   if (/"format"\s*:\s*"phat\.graph\//.test(text))
     throw new Fault('bad_request', 'This text is already a workflow file.', { remedy: 'Import or compile it directly.' })
-  if (isSentence(text, fileName)) return draftSentence(text, { ...given, filled, sampleReceiver, known })
-  return withMarketChip(draftJob(text, { ...given, fileName }), given.answers)
+  if (isSentence(text, fileName))
+    return withRecipe(recipe, (followsRecipe) => draftSentence(text, { ...given, filled, sampleReceiver, known, followsRecipe }))
+  const job = withMarketChip(draftJob(text, { ...given, fileName }), given.answers)
+  return withRecipe(recipe, () => job)
 }

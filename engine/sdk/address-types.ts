@@ -5,6 +5,8 @@ import type { Failure } from './results'
 
 /** What you have decided about an address. */
 export interface AddressChoices {
+  /** Builds a new feed as the editor’s guide does: a market price is read every minute, and written when it moves. */
+  recipe?: boolean | undefined
   /** What the workflow gives, such as `TKN/USD`. Defaults to the pair of its Sources brick, or else to the token in USD. */
   pair?: string | undefined
   /** The sources to use instead of the proposed ones, each by the `select` of its candidate: an address, or an exchange’s id. */
@@ -35,7 +37,7 @@ export interface AddressChoices {
 
 /** The options of `confirmAddress`. Those of a run say where the replies of the chain and the exchanges come from. */
 export interface ConfirmAddressOptions extends Pick<RunOptions, 'replies' | 'recording' | 'sample' | 'live' | 'rpcUrls' | 'nowMs'> {
-  /** The workflow whose Sources brick gets the sources. Without one, the result is a new feed that runs every hour. */
+  /** The workflow whose Sources brick gets the sources. Without one, the result is a new feed, which runs every hour unless you choose `recipe`. */
   workflow?: WorkflowSource
   /** The id of that brick, if there are several. */
   node?: string
@@ -65,6 +67,8 @@ export type ConfirmAddressResult =
       summary: string[]
       /** What you should check, although it does not prevent confirming. */
       doubts: string[]
+      /** What a new feed of a market price risks without the choice `recipe`. */
+      warnings?: string[]
     }
   | {
       ok: false

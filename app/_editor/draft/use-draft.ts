@@ -79,7 +79,7 @@ export function useDraft(initialSource: DraftSource) {
 /** Requests a draft, and stores the confirmed responses in its graph. They are not sent to the server for drafting. */
 async function requestDraft({ source, answers, confirmations }: DraftRequest, signal: AbortSignal): Promise<DraftResponse> {
   const confirmed = Object.fromEntries(Object.entries(confirmations).map(([url, confirmation]) => [url, confirmation.source]))
-  const draft = await callApi(routes.makeDraft, { body: { ...source, answers, confirmed } }, { signal })
+  const draft = await callApi(routes.makeDraft, { body: { ...source, answers, confirmed, recipe: true } }, { signal })
   let { graph } = draft
   for (const [at, { url, reader }] of (draft.sources ?? []).entries()) {
     const sample = confirmations[url]?.sample

@@ -1,7 +1,16 @@
 import { truncate } from '@/bricks/kit'
 import { describeTexts } from '@/bricks/kit/confirmed/describe'
 import type { Catalogue, Graph, PortRef } from '@/engine/core'
-import { type AddBrick, type ConfirmedSource, drawSource, givesNumber, READERS, withSource } from '@/engine/workflow/source'
+import {
+  type AddBrick,
+  type ConfirmedSource,
+  drawSource,
+  givesNumber,
+  READERS,
+  recipeOf,
+  withPriceGuess,
+  withSource,
+} from '@/engine/workflow/source'
 import { startOf } from '../edit/add-after'
 import type { Edit } from '../edit/nodes'
 import { isUntitled } from '../save/is-untitled'
@@ -11,7 +20,6 @@ import { putSource } from '../source/list/put-source'
 import { withSample } from '../source/samples'
 import { guideSourceTexts as texts } from '../texts/guide-sources'
 import { findSources } from './find-sources'
-import { PRICE_MEDIAN } from './recipes'
 import { RowDrawing } from './row-drawing'
 
 /** What the dialog returns. */
@@ -39,8 +47,8 @@ export function addSource(graph: Graph, catalogue: Catalogue, answer: ConfirmedA
   const keepsTitle = name === '' || (isLiveNumber(answer) && !isUntitled(graph))
   const drawing = new RowDrawing(keepsTitle ? graph : { ...graph, name }, catalogue)
   if (!isLiveNumber(answer)) return addExactValue(drawing, run, answer)
-  const sources = drawing.newRow(run.node)('sources', withSource({ name }, source), { run })
-  drawing.add('median', {}, { value: sources.port('value') })
+  const sources = drawing.newRow(run.node)('sources', withPriceGuess(withSource({ name }, source)), { run })
+  drawing.add('median', recipeOf(drawing.graph.nodes).median, { value: sources.port('value') })
   return { graph: putSource(drawing.graph, sources.id, source, sample, 0), selection: [sources.id] }
 }
 
@@ -56,7 +64,7 @@ export function addPrices(graph: Graph, catalogue: Catalogue, chosen: ChosenPric
   const drawing = new RowDrawing(isUntitled(graph) ? { ...graph, name: texts.feedOf(chosen.pair) } : graph, catalogue)
   const sources = drawing.newRow(run.node)('sources', {}, { run })
   drawing.graph = putPrices(drawing.graph, sources.id, chosen, catalogue)
-  drawing.add('median', PRICE_MEDIAN, { value: sources.port('value') })
+  drawing.add('median', recipeOf(drawing.graph.nodes).median, { value: sources.port('value') })
   return { graph: drawing.graph, selection: [sources.id] }
 }
 

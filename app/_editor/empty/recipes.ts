@@ -1,5 +1,5 @@
 import type { WireType } from '@/bricks/kit'
-import type { GraphNode } from '@/engine/core'
+import { type GraphNode, MARKET_RECIPE } from '@/engine/core'
 import { DEMO_CSV_URL, DEMO_JSON_URL } from '../source/demo-urls'
 import type { ResultPart } from './find-sources'
 import { SYSTEM_ACCOUNT } from './system-account'
@@ -40,9 +40,6 @@ const isUpkeep = ({ fields }: NextValue) => fields.includes('performData')
 /** The hints look for this preset, to tell whether the user has replaced it. */
 export const CHECK_UPKEEP = 'checkUpkeep(bytes checkData) returns (bool upkeepNeeded, bytes performData)'
 
-/** Rate limits make workers reach different markets, so in a depeg their prices differ by more than the default tolerance. */
-export const PRICE_MEDIAN = { maxDispersion: '10' }
-
 /** The answers to each question after the trigger, the most likely first. */
 export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Record<string, Recipe>>> = {
   look: {
@@ -59,7 +56,7 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
     balance: { bricks: [{ brick: 'substrate-read', config: { entry: SYSTEM_ACCOUNT, results: ['data_free'] } }] },
   },
   agree: {
-    median: { bricks: ({ kind }) => [{ brick: 'median', config: kind === 'price' ? PRICE_MEDIAN : {} }], offered: isNumber },
+    median: { bricks: ({ kind }) => [{ brick: 'median', config: kind === 'price' ? MARKET_RECIPE.median : {} }], offered: isNumber },
     mean: { bricks: [{ brick: 'mean-trimmed' }], offered: isNumber },
     identical: { bricks: [{ brick: 'identical' }] },
   },
@@ -67,7 +64,7 @@ export const RECIPES: Record<'look' | 'agree' | 'onlyIf' | 'write', Readonly<Rec
     due: { bricks: [{ brick: 'perform-once' }], offered: (value) => isBoolean(value) && isUpkeep(value) },
     isTrue: { bricks: [{ brick: 'condition', config: { operator: 'is_true' } }], offered: (value) => isBoolean(value) && !isUpkeep(value) },
     isFalse: { bricks: [{ brick: 'condition', config: { operator: 'is_false' } }], offered: isBoolean },
-    moved: { bricks: [{ brick: 'deviation' }], offered: isNumber },
+    moved: { bricks: [{ brick: 'deviation', config: MARKET_RECIPE.deviation }], offered: isNumber },
     above: { bricks: [{ brick: 'condition', config: { operator: 'gt', right: '1000' } }], offered: isNumber },
     // A chain has its own trigger for crossings, and no schedule that limits its runs.
     crossed: { bricks: [{ brick: 'hysteresis' }], offered: (value) => isNumber(value) && value.source === 'other' },

@@ -34,6 +34,7 @@ export function SourceList({ node, onAdd }: { node: GraphNode; onAdd: () => void
           {warning}
         </p>
       ))}
+      {node.config.isPrice === true && <p className="text-ink-2">{texts.marketPrice}</p>}
       {(isHeld || compared === 2) && <p className="text-ink-2">{isHeld ? texts.oneProvider : texts.twoSources}</p>}
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5 empty:hidden">
         {sources.length < MAX_SOURCES && (

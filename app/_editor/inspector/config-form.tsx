@@ -89,7 +89,7 @@ export function ConfigForm({ node, brick, diagnostics, afterFunction }: ConfigFo
     const step = `config:${node.id}:${path.join('.')}`
     const field = path.length === 1 ? fields.find(({ name }) => name === path[0]) : undefined
     // An example default that the user chooses is stored explicitly, because the compiler reports the setting if it is omitted.
-    const standard = field && !field.schema.exampleDefault ? defaultOf(field) : undefined
+    const standard = field && !field.schema.exampleDefault && !field.schema.isGuessed ? defaultOf(field) : undefined
     const before = store.getState().history.present
     const setting = { node: node.id, path: [...path] }
     commitSetting(store, { ...setting, value: parameterAt(before, setting) ? value : storedValue(brick, field, value), standard }, step)

@@ -22,6 +22,7 @@ export interface FieldSchema {
   default?: unknown
   examples?: readonly unknown[] | undefined
   exampleDefault?: string | undefined
+  isGuessed?: boolean | undefined
   enum?: readonly string[] | undefined
   names?: Readonly<Record<string, string>> | undefined
   items?: FieldSchema | undefined
@@ -54,6 +55,7 @@ const fieldSchema: z.ZodType<FieldSchema> = z.lazy(() =>
     default: z.unknown().optional(),
     examples: z.array(z.unknown()).optional().catch(undefined),
     exampleDefault: z.string().optional(),
+    isGuessed: z.boolean().optional(),
     enum: z.array(z.string()).optional().catch(undefined),
     names: z.record(z.string(), z.string()).optional().catch(undefined),
     items: fieldSchema.optional().catch(undefined),

@@ -24,6 +24,8 @@ export const guideSourceTexts = {
     'With one provider, a Jump limit holds a value outside the range until you release it. Add an independent source to follow any move.',
   onlyWhen: (condition: string) => `It counts only while ${condition}.`,
   invalid: 'This source is not valid. Correct or remove it in the brick’s settings.',
+  marketPrice:
+    '“Market price” is on, so markets that are far apart in a crash are followed. Turn it off in Sources if this is not a price.',
   twoSources: 'Two sources must agree, or the run fails. It takes three to outvote a wrong one.',
   farApart: (values: string) =>
     `The sources are far apart: ${values}. Check that they give the same quantity in the same unit, or undo the last one.`,

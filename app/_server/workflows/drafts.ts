@@ -15,13 +15,14 @@ import { installation } from '../installation'
 import { readTemplateFiles } from '../templates/template-files'
 
 /** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
-export async function makeDraft({ body: { text, fileName, answers, ...sources } }: Call<'makeDraft'>): Reply<'makeDraft'> {
+export async function makeDraft({ body: { text, fileName, answers, recipe, ...sources } }: Call<'makeDraft'>): Reply<'makeDraft'> {
   try {
     const { filled, ...modelError } = isSentence(text, fileName) && wantsModel(text) ? await askModel(text) : {}
     const draft = draftText(text, {
       catalogue,
       answers,
       fileName,
+      recipe,
       filled,
       sampleReceiver: findSampleReceiver(),
       known: knownSources(sources),

@@ -45,6 +45,8 @@ declare module 'zod' {
      * `endpoint`, such as a URL or a contract. The editor shows it as a placeholder. See `requireExamples`.
      */
     exampleDefault?: 'endpoint' | 'value'
+    /** A confirmation may guess this setting while it is absent, so the editor also stores its default if the user chooses that. */
+    isGuessed?: boolean
     /** The language of a field with the `code` widget. */
     language?: CodeLanguage
     /** The variables available in a formula field, if they are not the brick’s inputs. */

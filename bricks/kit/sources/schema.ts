@@ -71,6 +71,7 @@ export const sourcesConfig = z.object({
   sources: listOf(sourceEntrySchema),
   isPrice: z.boolean().default(false).meta({
     title: 'Market price',
+    isGuessed: true,
     widget: 'toggle',
     description: 'For a list without a pair: follows markets that are far apart in a crash. A list with a pair always does.',
   }),

@@ -21,7 +21,7 @@ import { formatDiagnostic } from './compile'
 
 /** `phat draft`: drafts a graph from a sentence or another product’s job, and prints the open questions. */
 export const command: Command = {
-  help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [--fetch] [-o OUT] [--json]
+  help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [--fetch] [--recipe] [-o OUT] [--json]
 
 Drafts a workflow and prints it. Give a sentence, or a FILE with a Chainlink or Switchboard job or an n8n or Node-RED flow.
 If a sentence matches no known kind of workflow, the three nearest templates are listed.
@@ -29,8 +29,9 @@ Drafting follows fixed rules, and sends no requests without --fetch. Assumptions
 --answer   answer a question, or change an assumption; repeatable
 --fetch    request each URL in the sentence. From the response, propose which value to read, its maximum age and its range.
            Without it, such a source is unconfirmed and has no guards. {secret:NAME} is the variable PHAT_SECRET_NAME.
+--recipe   build a feed of a market price as the editor’s guide does, unless the text says when to run or write
 -o, --out  write the workflow to OUT, with open questions as notes
---json     print {ok, from, graph, questions, chips, converted, notConverted, removed, sources, diagnostics}
+--json     print {ok, from, graph, questions, chips, converted, notConverted, removed, sources, warnings, diagnostics}
 Exit code 0: the workflow compiles, it writes or sends something, and no question is open. 1: there is something to answer or fix.`,
   async run(args) {
     const { values, positionals } = parseArgs({
@@ -39,6 +40,7 @@ Exit code 0: the workflow compiles, it writes or sends something, and no questio
       options: {
         answer: { type: 'string', multiple: true },
         fetch: { type: 'boolean' },
+        recipe: { type: 'boolean' },
         out: { type: 'string', short: 'o' },
         json: { type: 'boolean' },
       },
@@ -50,9 +52,9 @@ Exit code 0: the workflow compiles, it writes or sends something, and no questio
     const answers = Object.fromEntries((values.answer ?? []).map(readAnswer))
     const catalogue = await loadWholeCatalogue()
     const draftOf = async (text: string, fileName?: string) => {
-      const offline = draftText(text, { catalogue, answers, fileName })
+      const offline = draftText(text, { catalogue, answers, fileName, recipe: values.recipe })
       const known = values.fetch && offline.sources && (await fetchSources(offline.sources))
-      return withSuggestedTemplates(known ? draftText(text, { catalogue, answers, known }) : offline, text)
+      return withSuggestedTemplates(known ? draftText(text, { catalogue, answers, known, recipe: values.recipe }) : offline, text)
     }
     const draft = isFile(argument)
       ? await readFrom(argument, (text) => draftOf(text, argument === '-' ? undefined : path.basename(argument)))
@@ -117,7 +119,7 @@ const write = (file: string, text: string): Promise<void> =>
     throw new Fault('no_file', `${file} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
   })
 
-function formatDraft({ chips, converted, notConverted, removed, questions, sources = [], templates = [] }: Draft): string[] {
+function formatDraft({ chips, converted, notConverted, removed, questions, sources = [], templates = [], warnings = [] }: Draft): string[] {
   const lists = {
     Settings: chips.map(
       ({ id, label, by, problem }) => `${id}: ${label}${by === 'assumed' ? ' (assumed)' : ''}${problem ? `. ${problem}` : ''}`,
@@ -126,6 +128,7 @@ function formatDraft({ chips, converted, notConverted, removed, questions, sourc
     Converted: converted.map(({ what, became }) => `${what} → ${became}`),
     'Not converted': notConverted.map(({ what, why }) => `${what}: ${why}`),
     Removed: removed.map(({ what, secret }) => (secret === undefined ? what : `${what} → {secret:${secret}}`)),
+    Warnings: warnings,
     'Nearest templates': templates.flatMap(({ slug, name, summary }) => [
       `${name}: ${summary}`,
       `  ${path.join(templateFolder() ?? '', `${slug}.json`)}`,

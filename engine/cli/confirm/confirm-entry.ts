@@ -9,6 +9,7 @@ import {
   choicesOfReader,
   confirmedSettings,
   countedCurrencyOf,
+  describePriceGuess,
   findReader,
   type Guards,
   givesNumber,
@@ -132,6 +133,7 @@ export async function confirmEntry(
     graph: syncParameters(graph, quote === entry.quote ? stored : wireQuotePrices(stored, node.id, catalogue)),
     notes: [
       ...(maxAgeMs !== undefined && !confirmed.confirmed.time ? ['The max age was removed, because the source has no time.'] : []),
+      ...describePriceGuess(node.config, stored.nodes.find(({ id }) => id === node.id)?.config),
       ...listed.notes,
     ],
   }

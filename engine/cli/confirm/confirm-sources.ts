@@ -37,6 +37,8 @@ export interface Outcome {
   addresses?: AddressReview[]
   graph?: Graph
   notes?: string[]
+  /** What a new feed risks. It is written all the same. */
+  warnings?: string[]
   /** Why there is no workflow, although each source can be read. */
   objection?: string
   /** The source after the reviewed ones, if its redirect needs approval. */

@@ -23,7 +23,11 @@ async function join(given: (string | number)[][], settings = {}) {
     return [`https://api${at}.invalid/price`, '--response', file, ...flags]
   })
   const context = { network: vi.fn(), nowMs: 0, catalogue: await loadWholeCatalogue() }
-  return joinSources({ addresses: [], urls: readArguments(args).sources }, { feed: { everyMs: 60_000, settings }, isDrawn: true }, context)
+  return joinSources(
+    { addresses: [], urls: readArguments(args).sources },
+    { feed: { everyMs: 60_000, settings }, isDrawn: true, recipeOption: '--recipe' },
+    context,
+  )
 }
 
 test.each([

@@ -3,8 +3,10 @@ import { MAX_SOURCES } from '../../../bricks/kit/sources/limits'
 import { minSourcesOfNode } from '../../../bricks/kit/sources/node-minimum'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
-import { givesNumber, storeSource } from '../../workflow/source'
+import { describePriceGuess, givesNumber, recipeOf, storeSource } from '../../workflow/source'
 import { describeNewPair } from '../../workflow/source/entries/counted-currency'
+import { type FeedRecipe, MARKET_RECIPE, STEADY_RECIPE } from '../../workflow/source/recipe/feed-recipe'
+import { describeRecipeGap } from '../../workflow/source/recipe/recipe-warning'
 import { UsageError } from '../command'
 import { reviewAddresses, storeReviews } from './address/confirm-addresses'
 import { type AddressSource, askAboutMix, type ProbeContext, pricesIn } from './address/review-address'
@@ -13,8 +15,11 @@ import { entriesIn, NO_VALUES, readListValues } from './current-values'
 import { drawFeed, FEED_SOURCES, type FeedOptions } from './draw-feed'
 import type { SourceArgument } from './read-arguments'
 
-/** Where confirmed sources go: into a Sources brick of a workflow, or into a new feed, which is drawn only if `isDrawn`. */
-export type Destination = { graph: Graph; node: GraphNode } | { feed: FeedOptions; isDrawn: boolean }
+/**
+ * Where confirmed sources go: into a Sources brick of a workflow, or into a new feed, which is drawn only if `isDrawn`.
+ * `recipeOption` is how the caller spells the option `recipe`.
+ */
+export type Destination = { graph: Graph; node: GraphNode } | { feed: FeedOptions; isDrawn: boolean; recipeOption: string }
 
 /** Finds the Sources brick that takes new sources. `option` is what the caller names one with. @throws {UsageError} */
 export function findSourcesBrick(graph: Graph, id: string | undefined, option: string): GraphNode {
@@ -60,7 +65,11 @@ export async function joinSources(
 
   if ('feed' in to) {
     const feed = { ...to.feed, settings: { ...before, ...(pair !== undefined && { pair }) }, isFinal }
-    return { ...outcome, graph: storeReviews(drawFeed(confirmed, feed, context.catalogue), FEED_SOURCES, probed, context) }
+    const draw = (recipe: FeedRecipe) => storeReviews(drawFeed(confirmed, feed, recipe, context.catalogue), FEED_SOURCES, probed, context)
+    const steady = draw(STEADY_RECIPE)
+    const graph = feed.recipe ? draw(recipeOf(steady.nodes)) : steady
+    const notes = [...describePriceGuess(before, settingsOf(graph, FEED_SOURCES)), ...outcome.notes]
+    return { ...outcome, graph, notes, warnings: warnAboutFeed(graph, to) }
   }
   const { id } = to.node
   const withUrls = confirmed.reduce((graph, source) => storeSource(graph, graph.nodes.find((node) => node.id === id) ?? to.node, source), {
@@ -69,8 +78,18 @@ export async function joinSources(
   })
   const graph = syncParameters(to.graph, storeReviews(withUrls, id, probed, context))
   // A pair that an address gives is already among its assumptions.
-  const ofUrls = describeNewPair(to.graph.nodes.find((node) => node.id === id)?.config ?? {}, before.pair)
+  const ofUrls = [...describeNewPair(settingsOf(to.graph, id) ?? {}, before.pair), ...describePriceGuess(before, settingsOf(graph, id))]
   return { ...outcome, graph, notes: [`“${id}” now has ${describeList(graph, id)}.`, ...ofUrls, ...outcome.notes] }
+}
+
+const settingsOf = (graph: Graph, id: string) => graph.nodes.find((node) => node.id === id)?.config
+
+function warnAboutFeed(graph: Graph, { feed, recipeOption }: Extract<Destination, { feed: FeedOptions }>): string[] {
+  const gap = describeRecipeGap(graph)
+  if (!gap) return []
+  const isTypedSlow = (feed.everyMs ?? 0) > MARKET_RECIPE.everyMs
+  const steps = [...(feed.recipe ? [] : [`add ${recipeOption}`]), ...(isTypedSlow ? ['leave out --every'] : [])]
+  return [`${gap} For that, ${steps.join(' and ')}.`]
 }
 
 /** Returns how many entries a Sources brick has, and how many of them a run needs. */

@@ -54,6 +54,7 @@ const OPTIONS = {
   write: flag,
   out: { type: 'string', short: 'o' },
   every: text,
+  recipe: flag,
   'min-sources': text,
   'http-replay': text,
   json: flag,
@@ -61,7 +62,8 @@ const OPTIONS = {
 } as const
 
 /** The options of the whole command, wherever they stand. */
-const GLOBAL_FLAGS = 'name max-spread max-spread-abs reader write out every min-sources http-replay json rpc pair lower-of-both'.split(' ')
+const GLOBAL_FLAGS =
+  'name max-spread max-spread-abs reader write out every recipe min-sources http-replay json rpc pair lower-of-both'.split(' ')
 /** The options that both a URL and an address take. */
 const COMMON_FLAGS = [...GLOBAL_FLAGS, 'source', 'quote', 'max-age']
 

@@ -25,10 +25,15 @@ interface Options {
   /** The address of the local chain’s Sample receiver, which is offered as the contract to call. */
   sampleReceiver?: string | undefined
   known?: KnownSources | undefined
+  /** Applies the recipe of a market price to what the sentence leaves open. */
+  followsRecipe?: boolean | undefined
 }
 
 /** Drafts a graph that compiles from a sentence, or returns the next question. @throws {Fault} `bad_input` for a text that is too long. */
-export function draftSentence(text: string, { catalogue, answers = {}, filled = {}, sampleReceiver, known }: Options): Draft {
+export function draftSentence(
+  text: string,
+  { catalogue, answers = {}, filled = {}, sampleReceiver, known, followsRecipe }: Options,
+): Draft {
   const { text: sentence, removed } = clean(text)
   const interview = new Interview(answers)
   const sources: DraftedSource[] = []
@@ -55,7 +60,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     const impossible = reading.slots.has('what') && (isOrder || !reading.has('other')) ? reading.free('beyond', 'not') : []
     const notConverted = confirmIgnoredTokens(impossible, interview, reading, sentence)
     const sketch = createSketch(catalogue)
-    const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver, known, sources })
+    const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver, known, sources, followsRecipe })
     notConverted.push(...reportUnusedTokens(impossible, interview, reading, sentence))
     if (notConverted.length > 0) sketch.note(`Ignored parts of the sentence: ${notConverted.map(({ what }) => what).join(', ')}`)
     const graph = sources.flatMap(({ reader }) => reader ?? []).reduce(placeProposedRange, sketch.finish(name, { targets }))

@@ -14,10 +14,8 @@ import { withSources } from './sources'
 
 const argumentsSchema = z.object({
   source: addressQuerySchema.pick({ chain: true, address: true }).strict(),
-  choices: addressChoicesSchema,
+  choices: addressChoicesSchema.extend({ recipe: z.boolean().optional() }),
 })
-
-const HOURLY_FEED = { everyMs: 3_600_000, name: undefined, settings: {} }
 
 /** Implements `confirmAddress`. */
 export async function confirmContract(
@@ -27,8 +25,9 @@ export async function confirmContract(
 ): Promise<ConfirmAddressResult> {
   const { data, error } = argumentsSchema.safeParse({ source, choices })
   if (error) throw new RangeError(`The arguments of confirmAddress are not valid:\n${z.prettifyError(error)}`)
+  const { recipe, ...ofAddress } = data.choices
   try {
-    return await confirm({ ...data.source, choices: data.choices }, options)
+    return await confirm({ ...data.source, choices: ofAddress }, destinationOf(options, recipe), options)
   } catch (error) {
     if (error instanceof UsageError) throw new RangeError(error.message, { cause: error })
     if (!(error instanceof Fault)) throw error
@@ -37,17 +36,19 @@ export async function confirmContract(
   }
 }
 
-function destinationOf({ workflow, node }: ConfirmAddressOptions): Destination {
-  if (workflow === undefined) return { feed: HOURLY_FEED, isDrawn: true }
+function destinationOf({ workflow, node }: ConfirmAddressOptions, recipe: boolean | undefined): Destination {
+  if (workflow === undefined)
+    return { feed: { recipe, name: undefined, settings: {} }, isDrawn: true, recipeOption: 'the choice `recipe: true`' }
+  if (recipe) throw new RangeError('The choice “recipe” needs a new feed. In a workflow, change the settings of its bricks.')
   const parsed = readWorkflow(workflow)
   if (!parsed.ok) throw new RangeError(`The workflow is not valid: ${parsed.diagnostics[0]?.message}`)
   return { graph: parsed.graph, node: findSourcesBrick(parsed.graph, node, 'node:') }
 }
 
-async function confirm(source: AddressSource, options: ConfirmAddressOptions): Promise<ConfirmAddressResult> {
+async function confirm(source: AddressSource, to: Destination, options: ConfirmAddressOptions): Promise<ConfirmAddressResult> {
   const network: Network = (built, work) => withSources(built, options, work)
   const context = { network, nowMs: options.nowMs ?? Date.now(), catalogue: await loadWholeCatalogue() }
-  const { addresses = [], graph, notes = [] } = await joinSources({ addresses: [source], urls: [] }, destinationOf(options), context)
+  const { addresses = [], graph, notes = [], warnings = [] } = await joinSources({ addresses: [source], urls: [] }, to, context)
   const [review] = addresses
   const candidates = (review?.candidates ?? []).map(({ entry, assumptions: _, ...rest }) => ({ select: selectorOf(entry), ...rest }))
   if (!review || !graph) return { ok: false, candidates, questions: review?.questions ?? [] }
@@ -71,5 +72,6 @@ async function confirm(source: AddressSource, options: ConfirmAddressOptions): P
       ...selected.flatMap(({ entry, warnings }) => warnings.map((each) => `${entry.name}: ${each}`)),
       ...review.notes,
     ],
+    warnings,
   }
 }

@@ -32,4 +32,5 @@ export { asProposed, type Guards, proposeRange, rangeOf } from './propose-guards
 export { numbersIn } from './propose-value'
 export { choicesOfReader } from './reader-choices'
 export { barJoiningReaders, type ReaderLimits, readerLimitsOf } from './reader-limits'
+export { describePriceGuess, recipeOf, withPriceGuess } from './recipe/market-price'
 export { drawSources, givesNumber, type NamedSource, sourcesIn, withSource } from './sources-settings'

@@ -4,6 +4,7 @@ import { MAX_NAME_LENGTH } from '../../../bricks/kit/sources/limits'
 import { listedSourceSchema } from '../../../bricks/kit/sources/schema'
 import type { GraphNode, PortRef } from '../graph/graph'
 import type { AddBrick, ConfirmedSource } from './draw-sources'
+import { withPriceGuess } from './recipe/market-price'
 
 /** An entry of a Sources brick as a graph holds it, whose request has no defaults filled in. */
 export type NamedSource = ConfirmedSource & { name: string }
@@ -48,11 +49,11 @@ export function withSource(
   return { ...settings, sources: entries.toSpliced(at, 1, JSON.parse(JSON.stringify(entry))) }
 }
 
-/** Adds a Sources brick with these sources and its other settings. Returns its value and its id. */
+/** Adds a Sources brick with these sources and its other settings. Returns its value, its id and its settings. */
 export function drawSources(add: AddBrick, run: PortRef, sources: readonly ConfirmedSource[], settings: GraphNode['config']) {
-  const config = sources.reduce((edited, source) => withSource(edited, source), settings)
+  const config = withPriceGuess(sources.reduce((edited, source) => withSource(edited, source), settings))
   const { id, port } = add('sources', config, { run })
-  return { value: port('value'), reader: id }
+  return { value: port('value'), reader: id, config }
 }
 
 function freeName(wanted: string, taken: readonly string[]): string {

@@ -10,7 +10,17 @@ import {
   unpackBrick,
   updateParameters,
 } from '@/engine/core'
-import { asProposed, choicesOf, downstreamOf, placeProposedRange, proposeSource, sourcesIn, withSource } from '@/engine/workflow/source'
+import {
+  asProposed,
+  choicesOf,
+  describePriceGuess,
+  downstreamOf,
+  placeProposedRange,
+  proposeSource,
+  sourcesIn,
+  withPriceGuess,
+  withSource,
+} from '@/engine/workflow/source'
 import { sampleOf, withSample } from '../../source/samples'
 import { same } from '../../versions/same'
 import { type Edit, removeNodes, samePort } from '../nodes'
@@ -22,7 +32,7 @@ const CELL = { width: 264, height: 300 }
  * Replaces the bricks of several sources and their average with one Sources brick. All other bricks keep their ids, on which their state and
  * their feeds’ addresses depend. Returns undefined if the fix no longer fits the graph.
  */
-export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undefined {
+export function replaceWithSources(packed: Graph, fix: SourcesFix): (Edit & { notes: string[] }) | undefined {
   const graph = unpackAround(packed, [...fix.removes, ...fix.moves.map(({ node }) => node)])
   const removed = graph.nodes.filter(({ id }) => fix.removes.includes(id))
   const run = graph.wires.find(({ to }) => fix.moves.some(({ node }) => samePort(to, { node, port: 'run' })))?.from
@@ -31,7 +41,8 @@ export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undef
   let id = 'sources'
   for (let count = 2; usedIds.has(id); count++) id = `sources-${count}`
   const least = (axis: 'x' | 'y') => Math.min(...removed.map(({ position }) => position[axis]))
-  const node = { id, brick: 'sources', version: 3, config: markProposals(graph, fix), position: { x: least('x'), y: least('y') } }
+  const config = withPriceGuess(markProposals(graph, fix))
+  const node = { id, brick: 'sources', version: 3, config, position: { x: least('x'), y: least('y') } }
 
   const wires = graph.wires.map((wire) => (wire.from.node === fix.node ? { ...wire, from: { node: id, port: 'value' } } : wire))
   const groups = graph.meta.groups?.map((group) => (group.nodes.includes(fix.node) ? { ...group, nodes: [...group.nodes, id] } : group))
@@ -46,7 +57,7 @@ export function replaceWithSources(packed: Graph, fix: SourcesFix): Edit | undef
     const sample = sampleAt(graph, fix, at)
     return sample === undefined ? edited : withSample(edited, key, sample)
   }, replaced)
-  return { graph: placeProposedRange(closeGap(sampled, node), id), selection: [id] }
+  return { graph: placeProposedRange(closeGap(sampled, node), id), selection: [id], notes: describePriceGuess(fix.config, config) }
 }
 
 const sampleAt = (graph: Graph, { moves }: SourcesFix, entry: number) =>

@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import { toast } from '@/app/_ui/overlays/toast'
 import { sampleKeyOf } from '@/engine/core'
-import { confirmedSettings } from '@/engine/workflow/source'
+import { confirmedSettings, describePriceGuess } from '@/engine/workflow/source'
 import { withBricks } from '../../catalogue/load-bricks'
 import { useEditor, useEditorStore } from '../../state/context'
 import { addressTargetOf } from '../address/choose-candidates'
@@ -68,9 +68,12 @@ export function EntryOverlay({ node: id, entry, refused }: { node: string; entry
         const { history, commit, endUndoStep } = store.getState()
         close()
         endUndoStep()
-        commit({ graph: putSource(history.present, id, { ...source, invert, maxSpreadAbs }, sample, entry) })
+        const edited = putSource(history.present, id, { ...source, invert, maxSpreadAbs }, sample, entry)
+        const [before, after] = [history.present, edited].map(({ nodes }) => nodes.find((each) => each.id === id)?.config)
+        const [text] = describePriceGuess(before, after)
+        commit({ graph: edited })
         keepQuotesWired(store, id, 'sources')
-        toast.ok(sourceTexts.reader.confirmed)
+        toast.ok(sourceTexts.reader.confirmed, text ? { text, durationMs: 10_000 } : {})
       }}
     />
   )

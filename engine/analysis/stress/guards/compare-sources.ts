@@ -1,4 +1,5 @@
 import type { Diagnostic, SourcesFix } from '../../../workflow/graph/diagnostic'
+import { withPriceGuess } from '../../../workflow/source/recipe/market-price'
 import type { Target } from '../cases'
 import type { Candidate, GuardContext } from './candidate'
 
@@ -11,7 +12,7 @@ export const comparisonCandidates = (target: Target, { graph, diagnostics }: Gua
   comparisonFixesOf(target, diagnostics).flatMap((fix) => {
     const run = graph.wires.find(({ to }) => to.port === 'run' && fix.moves.some(({ node }) => node === to.node))?.from
     if (!run) return []
-    const sources = { id: fix.node, brick: 'sources', version: 3, config: fix.config, position: { x: 0, y: 0 } }
+    const sources = { id: fix.node, brick: 'sources', version: 3, config: withPriceGuess(fix.config), position: { x: 0, y: 0 } }
     const nodes = [...graph.nodes.filter(({ id }) => !fix.removes.includes(id)), sources]
     const kept = graph.wires
       .filter(({ to }) => !fix.removes.includes(to.node))

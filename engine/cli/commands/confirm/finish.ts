@@ -13,7 +13,7 @@ import { formatDiagnostic } from '../compile'
 
 /** Writes the workflow if nothing is open, prints the result, and returns the exit code. */
 export async function finish(
-  { reviews, addresses = [], list, graph, notes = [], objection, redirect }: Outcome,
+  { reviews, addresses = [], list, graph, notes = [], warnings = [], objection, redirect }: Outcome,
   { target, before, json, hasRpc }: { target: string | undefined; before?: Graph; json: boolean | undefined; hasRpc?: boolean },
 ): Promise<number> {
   const compiled = graph && (await compileGraph(graph))
@@ -34,7 +34,7 @@ export async function finish(
   const sources = list
     ? [listJson(list)]
     : [...addresses.map(addressJson), ...reviews.map(reviewJson), ...(redirect ? [redirectJson(redirect)] : [])]
-  if (json) console.log(JSON.stringify({ ok, sources, notes, objection, diagnostics, written }))
+  if (json) console.log(JSON.stringify({ ok, sources, notes, warnings, objection, diagnostics, written }))
   else {
     if (list) printList(list)
     for (const [at, address] of addresses.entries()) {
@@ -48,6 +48,7 @@ export async function finish(
     if (redirect && reviews.length > 0) console.log('')
     if (redirect) printRedirect(redirect)
     printSection('Workflow', [...notes, ...diagnostics.map(formatDiagnostic)])
+    printSection('Warnings', warnings)
     printSection('Cannot be confirmed', objection ? [objection] : [])
     const save = before ? 'Add --write to confirm this in the workflow.' : 'Add --out FILE to write a feed that reads this.'
     const next = isAsked ? 'Run the command again with your answers.' : isRefused || objection || !fits ? '' : save

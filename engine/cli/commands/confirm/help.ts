@@ -1,5 +1,5 @@
 /** The help of `phat confirm`. */
-export const help = `phat confirm SOURCE [CHOICES] [SOURCE [CHOICES]]… [-o OUT] [--name NAME] [--every 1h] [--min-sources N]
+export const help = `phat confirm SOURCE [CHOICES] [SOURCE [CHOICES]]… [-o OUT] [--recipe] [--name NAME] [--every 1h] [--min-sources N]
 phat confirm WORKFLOW [--reader ID] SOURCE [CHOICES]… [--write | -o OUT]
 phat confirm WORKFLOW [--reader ID] [--source NAME] [CHOICES] [--write | -o OUT]
 
@@ -7,9 +7,11 @@ Shows a source’s response, and what a run would read from it. The command prop
 In a WORKFLOW, the reader is the brick that reads the response. The command starts from that brick’s settings, and shows how the source has changed since you confirmed it.
 An option applies to the source before it, or to all sources if it comes first.
 -o, --out      write a feed with guards to OUT. With several sources, the feed compares them and takes their median
+--recipe       build the feed as the editor’s guide does: read a market price every minute, and write it when it moves by 0.5 % or after an hour
+--every        how often the feed runs; by default, every hour, or as --recipe says
 --name         what the number is, such as "Gold in USD". It names the value and the feed
 --source       the name of a source. In a WORKFLOW, the name or number of the one to confirm in a Sources brick
---min-sources  how many sources must answer; by default, more than half
+--min-sources  how many sources must answer; by default, more than half, and at most three for a price
 --max-spread   how far apart the sources may be, in percent; by default, 5. For values near zero, add --max-spread-abs DISTANCE
 --invert       use 1 divided by the source’s number, such as USD/JPY among sources of JPY/USD; --no-invert undoes it
 --pair         what the feed gives, such as TKN/USD; by default, an address’s token in USD
@@ -24,7 +26,7 @@ An option applies to the source before it, or to all sources if it comes first.
 --opening-hours  when the source is open, in Pyth’s notation, such as "Europe/London;O,O,O,O,0000-2200,C,C;1225/C"
 --response     read this saved response instead of making the request
 --http-replay  use recorded responses, as in “phat dry-run”
---json         print {ok, sources, notes, objection, diagnostics, written}. Each source has its reader’s settings, or its questions.
+--json         print {ok, sources, notes, warnings, objection, diagnostics, written}. Each source has its reader’s settings, or its questions.
 
 In CHOICES, a FIELD is a column name or a path such as $.data[*].price. Options with “…” are repeatable, and --no-NAME means none, as in --no-time.
 --value FIELD  --word WORD… (ranks the proposed values)  --as decimal|text|bool  --unit USD

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { Fault, pairSetting } from '../../../../bricks/kit'
+import { Fault, formatDuration, pairSetting } from '../../../../bricks/kit'
 import { MAX_NAME_LENGTH, MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
 import { loadWholeCatalogue } from '../../../host/start/load-catalogue'
 import { replayExchanges } from '../../../protocol/observe/exchanges'
@@ -34,7 +34,7 @@ export const command: Command = {
     const isAdding = isWorkflow && second !== undefined
     const parsed = readArguments(args, isAdding)
     const { values, sources } = parsed
-    const { out, write, reader: readerId, every = '1h', 'min-sources': min, 'http-replay': replayFile, rpc: rpcUrls } = values
+    const { out, write, reader: readerId, every, recipe, 'min-sources': min, 'http-replay': replayFile, rpc: rpcUrls } = values
     checkArguments(parsed, isWorkflow ? first.name : undefined, isAdding)
     const recording = replayFile === undefined ? undefined : await readRecording(replayFile)
     const nowMs = recording?.nowMs ?? Date.now()
@@ -73,9 +73,9 @@ export const command: Command = {
       ...ofPrices,
       ...(min !== undefined && { minSources: wholeNumber(min, '--min-sources', 1, most) }),
     }
-    const feed = { everyMs: readDuration(every, '--every'), name: values.name?.trim(), settings }
-    const outcome = await joinSources(joining, { feed, isDrawn: out !== undefined }, probing)
-    const notes = outcome.graph ? [`It writes ${describeValue(outcome.graph)} to a feed every ${every}.`] : []
+    const feed = { everyMs: every === undefined ? undefined : readDuration(every, '--every'), recipe, name: values.name?.trim(), settings }
+    const outcome = await joinSources(joining, { feed, isDrawn: out !== undefined, recipeOption: '--recipe' }, probing)
+    const notes = outcome.graph ? [`It writes ${describeValue(outcome.graph)} to a feed ${describeSchedule(outcome.graph, every)}.`] : []
     return finish({ ...outcome, notes: [...notes, ...(outcome.notes ?? [])] }, output)
   },
 }
@@ -104,6 +104,14 @@ function describeValue(graph: Graph): string {
   const { count, min, isMixed } = countSources(graph, FEED_SOURCES)
   if (isMixed) return `the lower of the rate and the market price, for which ${min} must answer and agree,`
   return count > 1 ? `the median of the sources, of which ${min} must answer and agree,` : 'the value'
+}
+
+function describeSchedule({ nodes }: Graph, typed: string | undefined): string {
+  const [interval, deviation] = ['interval', 'deviation'].map((id) => nodes.find(({ brick }) => brick === id)?.config)
+  const shorten = (ms: unknown) => formatDuration(Number(ms)).replace(/\s/g, '').replace('min', 'm')
+  const every = typed ?? shorten(interval?.everyMs)
+  if (!deviation) return `every ${every}`
+  return `when it moves by ${deviation.percent}\u00a0%, and at least every ${shorten(deviation.heartbeatMs)}. It runs every ${every}`
 }
 
 type Arguments = ReturnType<typeof readArguments>
@@ -137,6 +145,7 @@ function checkArguments({ values: all, sources }: Arguments, workflow: string | 
     [write && out !== undefined, '--write cannot be combined with --out.'],
     [write && MODULE.test(workflow ?? ''), '--write cannot edit a module. Copy the reader’s settings from --json, or use --out.'],
     [(isWorkflow || out === undefined) && (every ?? min) !== undefined, '--every and --min-sources need a new feed with --out.'],
+    [isWorkflow && values.recipe, '--recipe needs a new feed. In a workflow, change the settings of its bricks.'],
     [!isWorkflow && out !== undefined && hasFile, 'A feed needs a URL. Specify it as URL --response FILE.'],
     [out !== undefined && inputs.some((name) => name && path.resolve(name) === path.resolve(out)), '--out would overwrite an input file.'],
     [out !== undefined && MODULE.test(out), '--out writes JSON. Choose a name that ends in .json.'],

@@ -1,6 +1,7 @@
+import { MARKET_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
 import { textOf } from '../data'
 import type { Ledger } from '../ledger'
-import { DEFAULT_INTERVAL_MS, type Deviation, durationOf, durationQuestion, INTERVAL_QUESTION, YEAR_MS } from '../plan/feed'
+import { type Deviation, durationOf, durationQuestion, INTERVAL_QUESTION, YEAR_MS } from '../plan/feed'
 import type { Start } from '../plan/graph-builder'
 import { reportUnconverted, type Settings } from '../plan/parts'
 import { badJob } from '../refuse'
@@ -18,7 +19,7 @@ const PERCENT = /^(\d{1,6}(?:\.\d{1,18})?) ?%?$/
 export const isFeed = (type: string): boolean => type === 'fluxmonitor' || type.startsWith('offchainreporting')
 
 const every = (everyMs: number): Start => ({ brick: 'interval', config: { everyMs } })
-const askInterval = (ledger: Ledger): Start => every(durationOf(ledger.ask(INTERVAL_QUESTION) ?? '') ?? DEFAULT_INTERVAL_MS)
+const askInterval = (ledger: Ledger): Start => every(durationOf(ledger.ask(INTERVAL_QUESTION) ?? '') ?? MARKET_RECIPE.everyMs)
 
 function period(name: string, text: string): number {
   const ms = durationOf(text)
@@ -80,7 +81,11 @@ function ocrSchedule(ledger: Ledger): When {
       '24 h',
     ]),
   )
-  return { start, deviation: { percent: PERCENT.exec(move ?? '')?.[1] ?? '0.5', heartbeatMs: durationOf(heartbeat ?? '') ?? 3_600_000 } }
+  const { percent, heartbeatMs } = MARKET_RECIPE.deviation
+  return {
+    start,
+    deviation: { percent: PERCENT.exec(move ?? '')?.[1] ?? percent, heartbeatMs: durationOf(heartbeat ?? '') ?? heartbeatMs },
+  }
 }
 
 function webhook(ledger: Ledger, spec: Settings): When {

@@ -1,5 +1,7 @@
 import { splitPair } from '../../../../bricks/kit'
 import { type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
+import { MAX_DEFAULT_MIN_PRICES } from '../../../../bricks/kit/sources/limits'
+import { likelyMarkets, unchosenMinimum } from '../../../workflow/source/recipe/min-sources'
 import { CLOSED, isClosed, type Ticker } from '../tickers'
 import { UnsupportedStep } from './parts'
 import { partsOf, type Term } from './term'
@@ -15,16 +17,23 @@ const marketAt = (id: ExchangeId, pair: string) => marketOf(exchanges[id], split
 const isPrice = ({ side }: Ticker): boolean => side === 'last' || side === 'mid'
 const isQuoted = (term: Term): term is Quoted => term.ticker !== undefined
 
-/** Replaces the terms `of` with one Price oracle. */
-function oracle(pair: string, sources: readonly ExchangeId[], minRequired: number, of: readonly Term[] = [], isMid = false): Term {
+/** A job’s minimum counts responses, as an unset “Min sources” does. */
+function minimumOf(pair: string, markets: number, minRequired: number | undefined): { minSources?: number } {
+  if (minRequired === undefined) return unchosenMinimum(likelyMarkets(pair, markets))
+  const minSources = Math.min(minRequired, markets)
+  return minSources === MAX_DEFAULT_MIN_PRICES ? {} : { minSources }
+}
+
+/** Replaces the terms `of` with one Price oracle. `minRequired` is the job’s minimum of responses, if it applies to these markets. */
+function oracle(pair: string, sources: readonly ExchangeId[], minRequired?: number, of: readonly Term[] = [], isMid = false): Term {
   const parts = partsOf(of)
   const converted = sources.filter((id) => marketAt(id, pair)?.quote !== splitPair(pair).quote)
-  const config = { pair, sources: [...sources], minSources: Math.min(minRequired, sources.length), convertTether: converted.length > 0 }
+  const config = { pair, sources: [...sources], ...minimumOf(pair, sources.length, minRequired), convertTether: converted.length > 0 }
   const sentences = [
     `Price oracle, using ${isMid ? 'the mid price' : 'the last trade'} at ${titlesOf(sources)}.`,
     converted.length > 0 && `Prices in USDT or USDC (${titlesOf(converted)}) are converted at Kraken’s rate.`,
     of.length > sources.length && 'Each exchange counts once.',
-    minRequired > sources.length && `The job required ${minRequired} responses. All remaining sources must now respond.`,
+    (minRequired ?? 0) > sources.length && `The job required ${minRequired} responses. All remaining sources must now respond.`,
   ]
   return {
     parts,
@@ -61,7 +70,7 @@ export const priceFromActiveExchanges = (pair: string, why?: string): Term => ({
       choices,
     }
     const answer = why ? builder.ledger.ask(question) : builder.ledger.assume(question, first.join())
-    return builder.value(oracle(pair, groups.find((ids) => ids.join() === answer) ?? first, 2))
+    return builder.value(oracle(pair, groups.find((ids) => ids.join() === answer) ?? first))
   },
 })
 

@@ -2,8 +2,9 @@ import { parsePath, ROW } from '../../../../bricks/kit/confirmed/path'
 import { exchanges } from '../../../../bricks/kit/exchanges'
 import { marketSourceOf } from '../../../../bricks/kit/sources/entry-traits'
 import { identityOfUrl } from '../../../../bricks/kit/sources/identity'
-import { defaultMinSources, MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
+import { MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
 import type { ConfirmedSource } from '../../../workflow/source/draw-sources'
+import { chosenMinimum } from '../../../workflow/source/recipe/min-sources'
 import { drawSources } from '../../../workflow/source/sources-settings'
 import type { Ledger } from '../ledger'
 import { isClosed } from '../tickers'
@@ -68,7 +69,7 @@ export function medianOfSources(terms: readonly Term[], minRequired: number): Te
     parts: partsOf(terms),
     type: 'decimal',
     draw({ ledger, trigger }) {
-      const settings = { ...(pair && { pair }), sources: markets, ...(minSources !== defaultMinSources(count) && { minSources }) }
+      const settings = { ...(pair && { pair }), sources: markets, ...chosenMinimum(minSources, count) }
       const { value, reader } = drawSources(ledger.add, trigger.run, urls, settings)
       const became = 'Sources. Unlike the job, it needs most values to agree. Confirm each URL to add age and range guards.'
       ledger.converted(`The median of ${count} sources`, became, [reader])

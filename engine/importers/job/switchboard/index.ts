@@ -1,7 +1,8 @@
+import { MARKET_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
 import type { Draft } from '../../draft'
 import { cut, type Fields, fieldsOf, listOf, textOf } from '../data'
 import type { Ledger } from '../ledger'
-import { DEFAULT_INTERVAL_MS, type Deviation, decimalsQuestion, durationOf, INTERVAL_QUESTION, writeFeed, YEAR_MS } from '../plan/feed'
+import { type Deviation, decimalsQuestion, durationOf, INTERVAL_QUESTION, writeFeed, YEAR_MS } from '../plan/feed'
 import { gather } from '../plan/gather'
 import { createGraphBuilder, finishPlan } from '../plan/graph-builder'
 import { attempt, createParts, reportUnconverted, type Settings, settingsOf, UnsupportedStep } from '../plan/parts'
@@ -42,7 +43,7 @@ function read(data: unknown, ledger: Ledger, fileName: string): Draft {
     return readJob(job, { ledger, parts, name, variables: new Map(), stranded }, true)
   })
   const seconds = readNumericSetting(ledger, feed, ['minUpdateDelaySeconds'], 'Interval')
-  const everyMs = durationOf(`${seconds} s`) ?? durationOf(ledger.ask(INTERVAL_QUESTION) ?? '') ?? DEFAULT_INTERVAL_MS
+  const everyMs = durationOf(`${seconds} s`) ?? durationOf(ledger.ask(INTERVAL_QUESTION) ?? '') ?? MARKET_RECIPE.everyMs
   const builder = createGraphBuilder(ledger, { brick: 'interval', config: { everyMs } })
   const written = attempt(() => {
     const minSources = readNumericSetting(

@@ -17,6 +17,8 @@ export interface Drafting {
   sources: DraftedSource[]
   /** The address of the local chain’s Sample receiver, if the installation has one. */
   sampleReceiver?: string | undefined
+  /** Set if the workflow is a feed of a market price, whose recipe decides what the sentence leaves open. */
+  followsRecipe?: boolean | undefined
 }
 
 /** When the workflow acts. Without any of these fields, it acts at every run. */

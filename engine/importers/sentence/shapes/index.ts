@@ -1,5 +1,6 @@
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import type { Graph } from '../../../workflow/graph/graph'
+import { MARKET_RECIPE, STEADY_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
 import { oneOf } from '../ask/interview'
 import { duration, readTypedSlots } from '../ask/typed'
 import { MINUTE_MS } from '../read/durations'
@@ -20,6 +21,8 @@ import { weather } from './weather'
 import { drawWrite } from './write'
 
 const SUBJECT: Slot[] = ['what', 'pair', 'measure', 'place', 'unit', 'source', 'path', 'account']
+const SCHEDULE: Slot[] = ['every', 'time', 'days', 'cron']
+const RECIPE_MOVE = { way: 'moves', size: MARKET_RECIPE.deviation.percent, isAmount: false, isStrict: false }
 
 const whatTopic = oneOf('what', 'The sentence does not match a known kind of workflow. What should the workflow be about?', {
   price: 'a price',
@@ -68,7 +71,7 @@ const limitTopic = duration(
 
 /** Builds the workflow as schedule → value → condition → actions, and asks for each part as it is needed. */
 export function drawShape(drafting: Drafting): { name: string; targets: Graph['meta']['targets'] } {
-  const { interview, reading, sketch } = drafting
+  const { interview, reading, sketch, followsRecipe } = drafting
   if (interview.peek('what') === 'keeper') resolveSubject(drafting)
   const keeper = drawKeeper(drafting)
   if (keeper) return keeper
@@ -95,14 +98,18 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
     reading
       .all('average')
       .some((token) => token.value === 'time' || !(reading.slots.has('sources') || reading.slotOf.get(token) === 'across'))
-  const { run, intervalMs } = drawSchedule(drafting, isConditional || isOverTime || subject.waits ? subject.every : '1 h', isConditional)
+  const usualInterval = isConditional || isOverTime || subject.waits ? subject.every : `${STEADY_RECIPE.everyMs} ms`
+  const { run, intervalMs } = drawSchedule(drafting, followsRecipe ? `${MARKET_RECIPE.everyMs} ms` : usualInterval, isConditional)
   let value = subject.draw(run, condition)
   if (isOverTime) {
     reading.claim('average', reading.free('average'))
     value = sketch.add('twap', { windowMs: interview.settle(averageTopic) }, { value }).port('value')
   }
-  const branches = condition.move
-    ? [drawMove(drafting, value, condition.move, { intervalMs, writes: destination !== 'notify' })]
+  const saysWhen = isConditional || subject.waits || SCHEDULE.some((slot) => reading.slots.has(slot))
+  const takesDeviation = followsRecipe && destination === 'feed' && !saysWhen && intervalMs < MARKET_RECIPE.deviation.heartbeatMs
+  const move = takesDeviation ? RECIPE_MOVE : condition.move
+  const branches = move
+    ? [drawMove(drafting, value, move, { intervalMs, writes: destination !== 'notify' })]
     : isConditional
       ? drawThresholds(drafting, subject, value, condition)
       : [{ value }]

@@ -1,5 +1,6 @@
 import { truncate } from '../../../../bricks/kit'
 import { defaultMinSources, MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
+import { chosenMinimum } from '../../../workflow/source/recipe/min-sources'
 import type { Topic } from '../ask/interview'
 import { readUrl } from '../ask/typed'
 import { drawSettled, settleSources } from '../sources'
@@ -57,7 +58,7 @@ export function json(drafting: Drafting): Subject {
       const isOnce = settleOnce(drafting, when)
       const settings = {
         name: truncate(name, MAX_NAME_LENGTH),
-        ...(minSources !== defaultMinSources(count) && { minSources }),
+        ...(interview.by('minSources') !== 'assumed' && chosenMinimum(minSources, count)),
         ...(maxSpreadAbs && { maxSpreadAbs }),
       }
       const awaited = isOnce ? when : undefined

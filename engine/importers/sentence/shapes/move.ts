@@ -1,6 +1,7 @@
 import { formatDuration } from '../../../../bricks/kit'
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import type { PortRef } from '../../../workflow/graph/graph'
+import { MARKET_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
 import type { Sketch } from '../../sketch'
 import { duration } from '../ask/typed'
 import { MINUTE_MS } from '../read/durations'
@@ -37,7 +38,7 @@ const heartbeatTopic = duration(
 
 /** Adds the branch for a move, measured since the last one that fired or within a window. */
 export function drawMove(
-  { interview, sketch }: Drafting,
+  { interview, sketch, followsRecipe }: Drafting,
   value: PortRef,
   { way, size, isAmount, isStrict }: NonNullable<Condition['move']>,
   { intervalMs, writes }: { intervalMs: number; writes: boolean },
@@ -71,7 +72,8 @@ export function drawMove(
       eventText: `moved ${direction === 'either' ? '' : `${direction} `}${isAmount ? `by ${bound}` : `${bound}\u00a0%`} within ${formatDuration(windowMs)}`,
     }
   }
-  const defaultHeartbeatMs = writes ? [DAY_MS, 7 * DAY_MS, 30 * DAY_MS].find((ms) => ms > intervalMs) : undefined
+  const heartbeatsMs = [...(followsRecipe ? [MARKET_RECIPE.deviation.heartbeatMs] : []), DAY_MS, 7 * DAY_MS, 30 * DAY_MS]
+  const defaultHeartbeatMs = writes ? heartbeatsMs.find((ms) => ms > intervalMs) : undefined
   const heartbeatMs = interview.settle(heartbeatTopic, `${defaultHeartbeatMs ?? YEAR_MS} ms`)
   const deviation = sketch.add(
     'deviation',

@@ -1,5 +1,7 @@
 import { pairSetting, splitPair } from '../../../../bricks/kit'
 import { EXCHANGE_IDS, type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
+import { MARKET_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
+import { likelyMarkets, unchosenMinimum } from '../../../workflow/source/recipe/min-sources'
 import { oneOf, type Topic } from '../ask/interview'
 import { readTyped } from '../ask/typed'
 import { times } from '../tokens/numbers'
@@ -64,7 +66,7 @@ export function price(drafting: Drafting): Subject {
     name: pair,
     quote,
     offers: isStable ? ['below 0.99', 'below 0.995', 'above 1.01 or below 0.99'] : [],
-    every: provider ? '30 min' : '1 min',
+    every: provider ? '30 min' : `${MARKET_RECIPE.everyMs} ms`,
     margin: (line) => times(line.replace('-', ''), isFiat || isStable ? '0.001' : '0.005'),
     draw(run) {
       if (provider)
@@ -85,15 +87,14 @@ export function price(drafting: Drafting): Subject {
           oneOf('market', 'Use live prices, or simulated prices that work offline?', { live: 'live markets', demo: 'the demo market' }),
           'live',
         ) === 'demo'
-      // Fewer markets list a pair that is not a coin for dollars.
-      const minSources = Math.min(!isFiat && quote.startsWith('USD') ? 3 : 2, Math.floor(sources.length / 2) + 1)
+      const minimum = unchosenMinimum(likelyMarkets(pair, sources.length, isFiat))
       const convertTether = quote === 'USD' && sources.some((id) => exchanges[id].dollars !== undefined)
       const oracle = sketch.add(
         'price-oracle',
-        { pair, sources, minSources, ...(convertTether && { convertTether }), ...(inverse && { inverse }), ...(demo && { demo }) },
+        { pair, sources, ...minimum, ...(convertTether && { convertTether }), ...(inverse && { inverse }), ...(demo && { demo }) },
         { run },
       )
-      return sketch.add('median', { maxDispersion: '10' }, { value: oracle.port('price') }).port('value')
+      return sketch.add('median', { ...MARKET_RECIPE.median }, { value: oracle.port('price') }).port('value')
     },
   }
 }

@@ -3,6 +3,7 @@ import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
 import { defaultMinSources } from '../../../../bricks/kit/sources/limits'
 import type { GraphNode, PortRef } from '../../../workflow/graph/graph'
 import { type ConfirmedSource, drawSource } from '../../../workflow/source/draw-sources'
+import { describePriceGuess } from '../../../workflow/source/recipe/market-price'
 import { drawSources } from '../../../workflow/source/sources-settings'
 import { drawAgreeingValues } from '../../agreeing-values'
 import type { DraftedSource } from '../../draft'
@@ -98,7 +99,9 @@ export function drawSettled(
   if (isFinal || (first.unconfirmed && !second && !first.when)) return drawAlone(first)
   if (!sources.some(({ unconfirmed }) => unconfirmed && needsJsonSelect(unconfirmed))) {
     const live = sources.map(({ guard }) => asLive(guard(condition, false)))
-    return record(sources, drawSources(sketch.add, run, live, settings))
+    const drawn = drawSources(sketch.add, run, live, settings)
+    first.entry.notes.push(...describePriceGuess(settings, drawn.config))
+    return record(sources, drawn)
   }
   const inputs = Object.fromEntries(sources.map((source, at) => [`value${at + 1}`, drawAlone(source)]))
   const value = drawAgreeingValues(sketch, sketch.add('merge', { give: 'list', count: sources.length }, inputs).port('value'))

@@ -1,8 +1,9 @@
 import { hostOf, truncate } from '../../../../bricks/kit'
 import { COMBINATIONS } from '../../../../bricks/kit/sources/combine-rows'
-import { defaultMinSources, MAX_NAME_LENGTH, MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
+import { MAX_NAME_LENGTH, MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
 import type { SourcesFix } from '../../graph/diagnostic'
 import { valueAt, withValueAt } from '../../graph/settings-path'
+import { chosenMinimum } from '../../source/recipe/min-sources'
 import { nodesBefore } from '../checks/nodes-before'
 import type { ResolvedNode } from '../resolve'
 import { type Average, nodeAt, unitOf, usersOf } from './find-averages'
@@ -59,7 +60,7 @@ export function planSources(average: Average, nodes: readonly ResolvedNode[]): O
   const settings = {
     name: nodes.find((item) => item.brick.settle?.feed && nodesBefore(item, nodes).includes(last))?.config?.description || undefined,
     sources: sources.map(({ entry }, at) => ({ name: names[at], ...entry })),
-    minSources: minSources === defaultMinSources(ends.length) ? undefined : minSources,
+    ...chosenMinimum(minSources, ends.length),
   }
   return {
     node: last.node.id,

@@ -2,12 +2,13 @@ import * as z from 'zod'
 import { pairSetting, splitPair, truncate } from '../../../../bricks/kit'
 import { EXCHANGE_IDS, type ExchangeId, exchanges } from '../../../../bricks/kit/exchanges'
 import { isChainEntry, otherQuotesOf, quotePortOf } from '../../../../bricks/kit/sources/entry-traits'
-import { defaultMinSources, MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
+import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { type PriceEntry, priceEntrySchemas } from '../../../../bricks/kit/sources/price-entries'
 import { sourceEntrySchema } from '../../../../bricks/kit/sources/schema'
 import { type Catalogue, newestBrick } from '../../compile/catalogue'
 import type { Graph, GraphNode } from '../../graph/graph'
 import { placeProposedRange } from '../entries/proposed-range'
+import { unchosenMinimum } from '../recipe/min-sources'
 import type { AddressResult } from './candidate'
 import { knownChain } from './known-chains'
 
@@ -118,7 +119,7 @@ function oracleSettings(currency: string, quote: string, quoteMarkets: QuoteMark
   return {
     pair: `${currency}/${quote}`,
     sources,
-    minSources: Math.min(3, defaultMinSources(Math.max(shared.length, 2))),
+    ...unchosenMinimum(Math.max(shared.length, 2)),
     ...(sources.some((id) => exchanges[id].dollars) && { convertTether: true }),
     ...(currency === 'USD' ? { inverse: true } : quote !== 'USD' && { via: 'USD' }),
   }

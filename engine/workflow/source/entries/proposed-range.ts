@@ -6,6 +6,7 @@ import type { Graph, GraphNode } from '../../graph/graph'
 import { valueAt, withValueAt } from '../../graph/settings-path'
 import type { ConfirmedSource } from '../draw-sources'
 import { type Guards, rangeOf, withPlainRange } from '../propose-guards'
+import { withPriceGuess } from '../recipe/market-price'
 import { sourcesIn, withSource } from '../sources-settings'
 import { inverseOf } from './far-values'
 import { heldRangeOf, withHold, withoutHold } from './proposed-hold'
@@ -34,10 +35,11 @@ export function convertRange(range: Guards['range'], { invert, quote }: Pick<Con
   return min === undefined || max === undefined ? undefined : { min, max }
 }
 
-/** Adds a source to a Sources brick, or replaces the one at `index`, and puts the proposed ranges where they now belong. */
+/** Adds a source to a Sources brick, or replaces the one at `index`, guesses “Market price”, and places the proposed ranges. */
 export function storeSource(graph: Graph, node: GraphNode, source: ConfirmedSource & { name?: string }, index?: number): Graph {
   const guards = canProposeRange(node) ? source.guards : withPlainRange(source.guards)
-  return place(graph, node, withSource(confirmedSettings(graph, node), { ...source, guards }, index), index)
+  const settings = withSource(confirmedSettings(graph, node), { ...source, guards }, index)
+  return place(graph, node, node.version >= 3 ? withPriceGuess(settings) : settings, index)
 }
 
 /**
