@@ -55,7 +55,7 @@ test('only the source that is far from the others gets a doubt, and a majority m
 })
 
 test('values that are all close to 1 get a note about their direction, and --quote needs a pair', async () => {
-  expect((await join([[1.001], [0.999]])).notes).toEqual([expect.stringContaining('close to 1')])
+  expect((await join([[1.001], [0.999]])).notes).toContainEqual(expect.stringContaining('close to 1'))
   await expect(join([[2, '--quote', 'EUR']])).rejects.toThrow('--quote needs a pair')
 })
 

@@ -140,7 +140,10 @@ test('stored keys survive another order or URL of the sources, but not another f
 
 test.each<[ConfirmedSource, string[]]>([
   [{ ...B, guards: { maxAgeMs: 30_000, range: { min: '2', max: '5000' } } }, []],
-  [{ ...B, guards: {} }, ['The max age of “b.example.com” is raised or removed.', 'The range of “b.example.com” is widened or removed.']],
+  [
+    { ...B, guards: { range: { min: '0.5', max: '9999' } } },
+    ['The max age of “b.example.com” is raised or removed.', 'The range of “b.example.com” is widened or removed.'],
+  ],
   [source('b', {}, 'silver'), ['The source “b.example.com” is requested or read differently.']],
   [source('d'), ['The source “b.example.com” is removed.']],
 ])('the deploy sheet names a later change of an entry, unless it is harmless (%#)', (changed, causes) => {
@@ -166,7 +169,7 @@ test('only a range that its sample would propose again is marked as proposed', (
   const sample = JSON.stringify({ price: 80, time: Date.now() })
   const after = fixed({ ...before, meta: { ...before.meta, samples: { 'json-select': sample, 'json-select-2': sample } } })
   const guards = [{ proposedRange: range }, B.guards, { range }]
-  expect(after.nodes.at(-1)).toMatchObject({ version: 3, config: { sources: guards.map((guards) => ({ guards })) } })
+  expect(after.nodes.at(-1)).toMatchObject({ version: 3, config: { isPrice: true, sources: guards.map((guards) => ({ guards })) } })
 })
 
 test('a request that another reader needs is kept', () => {

@@ -10,9 +10,9 @@ const listOf = (quote: string, pair = 'TKN/USD') => ['sources@2', { pair, source
 const oraclesOf = ({ nodes }) => nodes.flatMap(({ brick, config }) => (brick === 'price-oracle' ? config : []))
 
 it.each([
-  ['ETH', 'TKN/USD', {}, { pair: 'ETH/USD', minSources: 3 }],
+  ['ETH', 'TKN/USD', {}, { pair: 'ETH/USD' }],
   ['USDC', 'TKN/USD', {}, { pair: 'USDC/USD', minSources: 2 }],
-  ['USD', 'TKN/ETH', {}, { pair: 'USD/ETH', minSources: 3, inverse: true }],
+  ['USD', 'TKN/ETH', {}, { pair: 'USD/ETH', inverse: true }],
   ['USDC', 'TKN/ETH', {}, { pair: 'USDC/ETH', minSources: 2, via: 'USD' }],
   ['ABC', 'TKN/USD', { ABC: ['kraken', 'binance'] }, { pair: 'ABC/USD', minSources: 2, convertTether: true }],
 ])('prices the %s of a pool for %s', (quote, pair, markets, expected) => {

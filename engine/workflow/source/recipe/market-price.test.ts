@@ -23,7 +23,6 @@ test.each([
 
 test('a rate moves with a market only if it is converted', () => {
   const rate = { kind: 'feed', name: 'Rate', chain: 'eip155:1', contract: `0x${'1'.repeat(40)}`, pair: 'TKN/ETH', isRate: true }
-  const gives = (pair: string) =>
-    givesMarketPrice({ brick: 'sources', config: { pair, sources: [{ ...rate, decimals: 18, maxAgeMs: 90_000_000 }] } })
+  const gives = (pair: string) => givesMarketPrice({ brick: 'sources', config: { pair, sources: [rate] } })
   expect([gives('TKN/ETH'), gives('TKN/USD')]).toEqual([false, true])
 })

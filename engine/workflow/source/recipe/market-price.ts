@@ -9,7 +9,7 @@ type Settings = GraphNode['config']
 
 /** What a confirmation says when it has turned on “Market price”. */
 const MARKED_AS_PRICE =
-  'The value looks like a price, so “Market price” (isPrice) is now on in Sources, which then follows markets that are far apart in a crash. Turn it off if the value is not a price.'
+  'The value seems to be a price, so “Market price” (isPrice) is now on in Sources, which then follows markets that are far apart in a crash. Turn it off if the value is not a price.'
 
 /** Turns on “Market price” in the settings of Sources 3 if its URLs seem to give one. A value that the owner has set stays. */
 export function withPriceGuess(settings: Settings): Settings {
