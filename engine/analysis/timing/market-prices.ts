@@ -34,13 +34,15 @@ export function marketPricesOf(content: BundleContent, catalogue: Catalogue, now
         ? { percent: flow.deviationPercent(config), heartbeatMs: flow.heartbeat(config).everyMs }
         : [],
     )
+    // A heartbeat that is due in every run skips nothing.
+    const skipping = deviations.filter(({ heartbeatMs }) => heartbeatMs > (scheduleMs ?? 0))
     return {
       stops,
       isCombined: bricks.filter(({ brick }) => brick.source?.crashStops).length > 1,
       scheduleMs,
       poolsMs: sourceLagOf(steps, catalogue),
       averages,
-      deviation: deviations.toSorted((a, b) => Number(b.percent) - Number(a.percent))[0],
+      deviation: skipping.toSorted((a, b) => Number(b.percent) - Number(a.percent))[0],
     }
   }
 }

@@ -66,6 +66,10 @@ test('a market price has the delays of its schedule, its averages and its Deviat
     deviation: { percent: expect.any(String) },
   })
   expect(priceOf(template('uniswap-v3'))).toMatchObject({ poolsMs: 1_800_000, stops: [{ key: 'pools' }] })
+  expect(priceOf(template('eth-usd-demo', { deviation: { heartbeatMs: 60_000 } }))).toMatchObject({
+    scheduleMs: 60_000,
+    deviation: undefined,
+  })
   expect(priceOf(template('upkeep'))).toBeUndefined()
 })
 

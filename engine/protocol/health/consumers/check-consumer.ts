@@ -31,7 +31,14 @@ type ConsumerFinding = Finding & { code: string }
 
 /** One feed’s problem. Feeds with the same `key` are reported together, and `describe` receives their names. */
 interface Problem {
-  code: `consumer_${'decimals' | 'age' | 'history' | 'interface' | 'hold' | 'crash' | 'delay'}`
+  code:
+    | 'consumer_decimals'
+    | 'consumer_age'
+    | 'consumer_history'
+    | 'consumer_interface'
+    | 'consumer_hold'
+    | 'consumer_crash'
+    | 'consumer_delay'
   key: string | number
   describe: (feeds: string) => string
   remedy: string
