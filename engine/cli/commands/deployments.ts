@@ -245,6 +245,7 @@ async function show({ client, url, id }: Remote & { id: string }, json: boolean)
   const { name, health, findings } = deployment
   if (json) return console.log(JSON.stringify({ ok: true, id, health, findings }))
   console.log([oneLine(`Health of “${name}”: ${shownHealthOf(health)}`), ...describeFindings(deployment, url)].join('\n'))
+  printOutdated([deployment])
 }
 
 async function list(remote: Remote, query: NonNullable<InputOf<'listDeployments'>['query']>, json: boolean | undefined): Promise<void> {
