@@ -35,7 +35,7 @@ it.each(['phat', 'other'])('the new pools and the dollar markets with the seed %
   expect(pair).toBe('DEMO/USD')
   expect(selected.map(({ entry }) => entry.contract?.toLowerCase() ?? entry.pair)).toEqual([
     ...DEMO_CONTRACTS.pools,
-    ...Array(3).fill(pair),
+    ...Array(4).fill(pair),
   ])
   expect(selected.flatMap(({ warnings }) => warnings)).toEqual([])
   for (const { price } of selected) expect(price / selected[0].price).toBeCloseTo(1, 2)

@@ -52,7 +52,7 @@ test('a token becomes a dollar feed from its pools and exchanges', async () => {
     said(EXIT.ok, /moves it by 2.*WETH counts as ETH.*3 must answer/s),
   )
   expect(read().nodes.map(({ brick }) => brick)).toEqual(['interval', 'price-oracle', 'sources', 'median', 'feed-write'])
-  expect(settings().sources.map(({ kind }) => kind)).toEqual(['pool', 'pool', 'market', 'market', 'market'])
+  expect(settings().sources.map(({ kind }) => kind)).toEqual(['pool', 'pool', 'market', 'market', 'market', 'market'])
   expect(await phat('dry-run', out, '--committee', '1')).toEqual(said(EXIT.ok, /Would write 3\.\d+ .*DEMO \/ USD/))
 })
 
