@@ -297,6 +297,7 @@ test('a paused deployment stays paused, and a closed one needs --recreate', asyn
   expect((await phat('deployments', '--owner', signer.address)).text).toMatch(
     new RegExp(`^ID.*\n${id}  paused +2 .*${graph.name}\nWarning: .* runs version 1 of HTTP fetch`),
   )
+  expect((await phat('deployments', 'show', id)).text).toContain('runs version 1 of HTTP fetch')
   expect((await set('run')).fault.remedy).toContain(`phat deployments resume ${id}`)
   expect(await phat('deployments', 'resume', id, '--catch-up', '--key-file', keyFile, '--json')).toMatchObject({
     status: 'running',
