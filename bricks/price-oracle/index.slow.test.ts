@@ -184,16 +184,19 @@ describe('a pair that markets do not list as it is', () => {
   })
 })
 
-describe('outliers', () => {
+describe('outliers among prices that may be negative', () => {
   const prices = { a: '100', b: '101', c: '102', d: '150' }
   it('stay, unless they are to be left out', async () => {
     expect((await run(prices)).outputs.price).toMatchObject({ amount: '101.5' })
-    const cut = await run(prices, { outliers: '3' })
+    const cut = await run(prices, { allowNegative: true, outliers: '3' })
     expect(cut.outputs.price).toMatchObject({ amount: '101', sources: ['a', 'b', 'c'] })
     expect(cut.reasons).toEqual(['d excluded: 150 is more than 3 median deviations from the others.'])
   })
   it('count as missing', async () => {
-    await expect(run(prices, { outliers: '3', minSources: 4 })).rejects.toMatchObject({ code: 'too_few_sources', retry: true })
+    await expect(run(prices, { allowNegative: true, outliers: '3', minSources: 4 })).rejects.toMatchObject({
+      code: 'too_few_sources',
+      retry: true,
+    })
   })
 })
 
