@@ -74,7 +74,7 @@ export function aggregateLeg(
   failed.forEach(explainExclusion)
   const { maxSpread } = config
   const minimum = minimumOf(answers, { minSources: minMarketsOf(config), sharesVotes: version >= 5 })
-  const { dropped, counted, median, apart } = findDissenters(leg, priced, config, minimum, version)
+  const { dropped, counted, ranked, median, apart } = findDissenters(leg, priced, config, minimum, version)
   dropped.forEach(explainExclusion)
   for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
@@ -87,7 +87,7 @@ export function aggregateLeg(
       accepted.map((answer) => readDecimal(answer.amount)),
       config.convention,
     )
-  const timeMs = maxSpread === undefined ? lowerMedian(accepted.map((answer) => answer.timeMs)) : timeOfMedian(accepted)
+  const timeMs = maxSpread === undefined ? lowerMedian(accepted.map((answer) => answer.timeMs)) : timeOfMedian(accepted, ranked)
   if (!amount || timeMs === undefined) throw tooFewSourcesFault(minimum, leg, 0, excluded)
   if (apart) {
     note(spreadKeyOf(leg.sources[0]?.group), APART_CODE)

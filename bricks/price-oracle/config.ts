@@ -167,11 +167,12 @@ const priceRuleConfig = () => {
       .meta({
         ...minSources.meta(),
         placeholder: String(MAX_DEFAULT_MIN_PRICES),
-        description: 'How many markets must answer and agree. If it is empty, three that answer are enough.',
+        description: 'How many markets must be within “Spread limit” of the price. If it is empty, three that answer are enough.',
       }),
     maxSpread: maxSpread.meta({
       ...maxSpread.meta(),
-      description: 'Prices this close to each other agree. Two markets must agree, and three or more that do not raise an alert.',
+      description:
+        'Prices this close to each other agree. If only two markets answer, they must agree. Otherwise a difference raises an alert.',
     }),
     spreadLimit: spreadLimitSetting(),
     outliers: outliers.meta({

@@ -20,7 +20,13 @@ export function findDissenters(
   config: PriceOracleConfig,
   minimum: Minimum,
   version: MarketContext['version'],
-): { dropped: ExcludedAnswer[]; counted?: readonly PricedAnswer[] | undefined; median?: Exact | undefined; apart?: string | undefined } {
+): {
+  dropped: ExcludedAnswer[]
+  counted?: readonly PricedAnswer[] | undefined
+  ranked?: readonly PricedAnswer[] | undefined
+  median?: Exact | undefined
+  apart?: string | undefined
+} {
   const { maxSpread, allowNegative = false } = config
   const excludeOutlier = excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)
   if (maxSpread === undefined) return { dropped: findOutliers(priced, config.outliers).map(excludeOutlier) }
@@ -37,7 +43,7 @@ export function findDissenters(
     ...outliers.map(excludeOutlier),
     ...dissenters.map((one) => excluding(deviates + (ranked?.includes(one) ? STILL_RANKED : ''), DISAGREE_REMEDY)(one)),
   ]
-  return nonPositive.length > 0 ? { dropped, apart } : { dropped, counted, median, apart }
+  return nonPositive.length > 0 ? { dropped, apart } : { dropped, counted, ranked: version >= 6 ? ranked : undefined, median, apart }
 }
 
 function compare(
@@ -58,9 +64,9 @@ function compare(
 }
 
 /** Returns the time of a median: the median of the answers’ times, but no later than the one or two answers that give its amount. */
-export function timeOfMedian(answers: readonly PricedAnswer[]): number | undefined {
+export function timeOfMedian(answers: readonly PricedAnswer[], ranked = answers): number | undefined {
   const medianMs = lowerMedian(answers.map(({ timeMs }) => timeMs))
-  const middle = sortByAmount(answers).slice(Math.floor((answers.length - 1) / 2), Math.floor(answers.length / 2) + 1)
+  const middle = sortByAmount(ranked).slice(Math.floor((ranked.length - 1) / 2), Math.floor(ranked.length / 2) + 1)
   return medianMs === undefined ? undefined : Math.min(medianMs, ...middle.map(({ timeMs }) => timeMs))
 }
 

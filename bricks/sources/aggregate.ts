@@ -1,14 +1,23 @@
 import { compareDecimals, type Exact, Fault, lowerMedian, medianOf, readDecimal } from '../kit'
 import { refuseOutside } from '../kit/sources/check-guards'
 import { attempt, type Comparison, countProviders, type Minimum, STILL_RANKED, type Vote } from '../kit/sources/compare'
-import { followsPriceRule, isMixed, isRateEntry, isUrlEntry, minimumOfList, RATE_GROUP, versionOf } from '../kit/sources/entry-traits'
+import {
+  followsPriceRule,
+  isMixed,
+  isRateEntry,
+  isUrlEntry,
+  mainEntriesOf,
+  minimumOfList,
+  RATE_GROUP,
+  versionOf,
+} from '../kit/sources/entry-traits'
 import { DISAGREE_REMEDY, describeSpread, findMajority, findOutliers, type Quote, tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { asWarning } from '../kit/warning'
 import type { SourcesContext } from './read-price'
 import type { Answer, PricedAnswer } from './read-source'
-import { compareWithThinPools } from './thin-pools'
+import { compareWithThinPools, readLonePool } from './thin-pools'
 import { isDistorted } from './v2/compare-averages'
 import { compareWithWeakPools } from './v2/weak-pools'
 
@@ -111,7 +120,10 @@ function tooFewFault(
 
 function compare(quotes: readonly PricedAnswer[], config: SourcesConfig, minimum: Minimum): Comparison<PricedAnswer> {
   const { spreadLimit } = config
-  if (versionOf(config) === 3) return compareWithThinPools(quotes, { ...config, isPrice: followsPriceRule(config), minimum })
+  if (versionOf(config) === 3) {
+    const fallen = mainEntriesOf(config.sources).length === 1 ? readLonePool(quotes) : undefined
+    return fallen ?? compareWithThinPools(quotes, { ...config, isPrice: followsPriceRule(config), minimum })
+  }
   if (spreadLimit !== undefined) return compareWithWeakPools(quotes, { ...config, spreadLimit, minimum })
   const found = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
   const amounts = found.majority.map(({ amount }) => readDecimal(amount))

@@ -6,7 +6,6 @@ import { addressOf, fakeChain } from '../kit/onchain/fake-chain.fixture'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { sourcesConfig } from '../kit/sources/schema'
 import brick from '.'
-import v2 from './v2'
 
 const NOW_MS = Date.UTC(2026, 10, 20)
 
@@ -34,14 +33,14 @@ function setUp({ base = 1, quote = 0, decimals = [6, 18], rates = decimals.map((
     confirmed: { rate: String(rates[base]), atMs: NOW_MS },
   }
   const chain = fakeChain({ [entry.contract]: pool.views }, () => NOW_MS)
-  async function run({ exchange = 0, usdc = 1, version = brick } = {}) {
+  async function run({ exchange = 0, usdc = 1 } = {}) {
     const { http } = fakeHttp(() => ({ body: JSON.stringify({ price: String(exchange), time: new Date(NOW_MS) }) }))
     const sources = [entry, ...(exchange ? [{ kind: 'market', name: 'Coinbase', exchange: 'coinbase', pair: 'TKN/USD' }] : [])]
     const inputs = { quoteUSDC: { amount: String(usdc), base: 'USDC', quote: 'USD', timeMs: NOW_MS, sources: [] } }
     const notes: Record<string, string> = {}
     const note = (name: string, text: string) => Object.assign(notes, { [name]: text })
     const given = { config: { pair: 'TKN/USD', sources }, inputs, chain, http, nowMs: NOW_MS, note }
-    const { outputs, reasons, code } = await runBrick(version, given).catch((error) =>
+    const { outputs, reasons, code } = await runBrick(brick, given).catch((error) =>
       error instanceof Fault ? error : Promise.reject(error),
     )
     return { price: outputs && Number(outputs.value.amount), code, reasons, note: notes.Curve }
@@ -107,12 +106,11 @@ describe.each(ORDERS)('with the token as coin $base', (order) => {
     }
   })
 
-  it('stops alone once a fall has made the pool thin, which version 2 follows with a warning of the lag', async () => {
+  it('follows a fall alone although the pool is thin, and warns of the lag', async () => {
     const { pool, run } = setUp(order)
     pool.sell(base, quote, 0.15)
     pool.wait(600)
-    expect((await run()).code).toBe('pool_too_thin')
-    const { price, note, reasons } = await run({ version: v2 })
+    const { price, note, reasons } = await run()
     expect(price).toBeCloseTo(base === 0 ? 0.667 : 0.575, 2)
     expect(note).toBe('pool_too_thin')
     expect(reasons.join()).toContain('lags behind its price of 0.15')
@@ -144,7 +142,7 @@ it('accepts an input that overstates a depeg, as it does after one large trade',
   pool.sell(1, 0, 0.5)
   pool.inputs = [1, 0.45]
   pool.wait(600)
-  expect((await run({ exchange: 0.5 })).price).toBe(0.5)
+  expect((await run()).price).toBeCloseTo(0.725, 2)
 })
 
 it('limits a donation to the token’s vault, and lets its loss through', async () => {

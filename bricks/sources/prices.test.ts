@@ -9,10 +9,10 @@ const readAt = (...args) => readWith(brick, ...args)
 
 describe.each(Object.keys(FALLS))('a %s fall of 85 percent', (speed) => {
   const price = FALLS[speed]
-  // Pools alone stop once they are thin. A pool lags too far behind a fast fall to confirm one exchange, or two if it has no vote.
+  // Several pools alone stop once they are thin. A pool lags too far behind a fast fall to confirm one exchange, or two if it has no vote.
   const followed = {
-    sudden: { stays: 'P PP PE PPE PEE PPEE', otherwise: 'PE PPE PEE PPEE' },
-    gradual: { stays: 'P PP PPE PEE PPEE', otherwise: 'PEE' },
+    sudden: { stays: 'P PP PE PPE PEE PPEE', otherwise: 'P PE PPE PEE PPEE' },
+    gradual: { stays: 'P PP PPE PEE PPEE', otherwise: 'P PEE' },
   }[speed]
   const lists = Object.keys(LIQUIDITIES).flatMap((liquidity) =>
     `${followed[liquidity] ?? followed.otherwise} PPPEEE`.split(' ').map((list) => [list, liquidity]),
@@ -23,7 +23,7 @@ describe.each(Object.keys(FALLS))('a %s fall of 85 percent', (speed) => {
     const endMinute = (speed === 'sudden' ? 0 : 30) + 31
     let previous = 1
     // The pools are read two blocks back, and must show a move for a minute or two. An alert takes three minutes.
-    for (const minute of [3, 6, 15, 29, 31, 45, 61].filter((each) => each <= endMinute)) {
+    for (const minute of [speed === 'sudden' ? 3 : 4, 6, 15, 29, 31, 45, 61].filter((each) => each <= endMinute)) {
       const { value, code, notes } = await readAt(minute, sources)
       expect([code, Object.values(notes).filter((note) => note === 'source_deviates')], `minute ${minute}`).toEqual([undefined, []])
       expect(value, `minute ${minute}`).toBeLessThanOrEqual(previous * 1.05)
@@ -81,7 +81,10 @@ it('moves by no more than the deploy sheet says if a swap moves the only pool te
     // A swap beyond every position leaves no depth in its block. It neither passes for a fall nor switches the pool off.
     expect((await readAt(minute, [pool(price, (at) => (isSwapped(at) ? 0 : 1))])).value).toBe(1)
     expect((await readAt(minute, [pool(price), exchange(() => factor ** 0.15)])).code).toBe('sources_disagree')
-    expect((await readAt(minute, [pool(price, undefined, { historyMs: () => 10 * MINUTE })])).code).toBe('pool_history_short')
+    for (const minutes of [2, 10]) {
+      const fallen = pool((at) => 0.15 * price(at), undefined, { historyMs: () => minutes * MINUTE })
+      expect(Math.abs((await readAt(minute, [fallen])).value / 0.15 - 1)).toBeLessThanOrEqual(most)
+    }
   }
 })
 

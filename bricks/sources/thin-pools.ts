@@ -1,5 +1,6 @@
-// Liquidity leaves pools in a crash, and busy trading overwrites their history. Such a pool is cheap to manipulate, so it has no vote.
+// A thin pool is cheap to manipulate, so it has no vote. A pool whose history busy trading has overwritten is treated the same.
 
+import { readDecimal } from '../kit'
 import type { Comparison } from '../kit/sources/compare'
 import { compareVotes, type PriceRules } from '../kit/sources/compare-prices'
 import { stablecoinOf } from '../kit/sources/entry-traits'
@@ -17,4 +18,10 @@ export function compareWithThinPools(answers: readonly PricedAnswer[], rules: Pr
   if (!median || rules.minimum.count(counted) >= rules.minimum.needed) return found
   const confirming = answers.filter((answer) => answer.weakness && hasShown(answer, median, rules))
   return { ...found, majority: [...majority, ...confirming], counted: [...counted, ...confirming] }
+}
+
+/** A pool that is the only source has nothing to be compared with. Once it is thin, it still gives a fall that has lasted. */
+export function readLonePool(answers: readonly PricedAnswer[]): Comparison<PricedAnswer> | undefined {
+  const [pool] = answers
+  return pool?.fall === undefined ? undefined : { median: readDecimal(pool.fall), majority: [pool], outliers: [], dissenters: [] }
 }

@@ -6,7 +6,7 @@ import type { Exact } from '../numbers/decimal'
 /** What a contract gives as a price, in its own quote currency. */
 export interface ContractReading {
   amount: Exact
-  /** For an average: the price that it is heading for. That only explains a difference from other sources, and is never the result. */
+  /** For an average: the price that it is heading for. It lets the pool follow other sources, and never moves the result alone. */
   latest?: Exact
   /** Set if a pool cannot be trusted by itself. `fall` is its price if it still shows a lasting fall. */
   weakness?: { fault: Fault; fall?: Exact | undefined } | undefined

@@ -14,12 +14,15 @@ import {
   weigh,
 } from './compare'
 import { DEFAULT_SPREAD_LIMIT, PRICE_SPREAD_LIMIT } from './limits'
-import { describeSpread, isWithinSpread, type Spread, sortByAmount } from './majority'
-import { type CastVote, castVotes, hasShown, isHeadingFor, isPool, type PoolVote } from './pool-votes'
+import { DISAGREE_REMEDY, describeSpread, isWithinSpread, type Spread, sortByAmount } from './majority'
+import { type CastVote, castVotes, hasShown, isCatchingUp, isPool, type PoolVote } from './pool-votes'
 
-/** What a source gave. `stablecoin` is set if its price is in that coin, and is used as dollars without a conversion. */
+/** What a source gave. */
 export interface PriceVote extends PoolVote {
+  /** Set if its price is in that coin, and is used as dollars without a conversion. */
   stablecoin?: string | undefined
+  /** The amount as the source gave it, if it was inverted or converted. */
+  unconverted?: string | undefined
 }
 
 /** The settings of a comparison. An unset spread limit depends on `isPrice`. */
@@ -49,7 +52,7 @@ export function compareVotes<Each extends PriceVote>(answers: readonly Each[], r
     counted: answersOf(counted),
     outliers: answersOf(outliers),
     // A pool that lags has not failed.
-    dissenters: answersOf(dissenters).filter((answer) => !(median && isCatchingUp(answer, median, rules))),
+    dissenters: answersOf(dissenters).filter((answer) => !(median && isLaggingPool(answer, median, rules))),
     ranked: answersOf(ranked),
     ...(apart && { apart }),
   }
@@ -57,8 +60,8 @@ export function compareVotes<Each extends PriceVote>(answers: readonly Each[], r
 
 type Cast = CastVote<PriceVote>
 
-const isCatchingUp = (source: PriceVote, price: Exact, spread: Spread): boolean =>
-  isPool(source) && (hasShown(source, price, spread) || isHeadingFor(source, price, spread))
+const isLaggingPool = (source: PriceVote, price: Exact, spread: Spread): boolean =>
+  isPool(source) && (hasShown(source, price, spread) || isCatchingUp(source, price, spread))
 
 /** While a dollar market answers, the markets in one stablecoin count as one provider, because they all move if that coin does. */
 function groupStablecoins<Each extends Cast>(votes: readonly Each[]): readonly Each[] {
@@ -76,19 +79,20 @@ function comparePrices<Each extends Cast>(
 ): Comparison<Each> {
   const exchanges = votes.filter(({ answer }) => !isPool(answer))
   const areExchangesEnough = countProviders(exchanges) >= MIN_PROVIDERS_APART
-  const usual = areExchangesEnough ? exchanges : votes
-  const usualMedian = attempt(() => chooseMedian(usual, rules, subject))
-  const overruling = areExchangesEnough ? findOverruling(votes, usualMedian, rules) : undefined
-  const median = overruling?.median ?? usualMedian
+  const deciding = areExchangesEnough ? exchanges : votes
+  const chosen = attempt(() => chooseMedian(deciding, rules, subject))
+  const overruling = areExchangesEnough ? findOverruling(votes, chosen, rules) : undefined
+  const median = overruling?.median ?? chosen
   if (median instanceof Fault) throw median
+  if (!areExchangesEnough && exchanges.length > 0) assertUndistorted(votes, median, rules, subject)
 
-  const voters = overruling?.voters ?? usual
+  const voters = overruling?.voters ?? deciding
   const within = (spread: Spread) => votes.filter(({ amount }) => isNear(readDecimal(amount), median, spread))
   const [close, near] = [within(rules), within(limitOf(rules))]
   const closeVoters = voters.filter((vote) => close.includes(vote))
   // While the price is that of pools which lag, the source that they are heading for may well be the right one.
-  const isLagging = (vote: Each) => closeVoters.some(({ answer }) => isHeadingFor(answer, readDecimal(vote.amount), rules))
-  const isApart = !weigh(voters).isMajority(closeVoters) || near.some((vote) => !close.includes(vote) && isLagging(vote))
+  const isAheadOfPools = (vote: Each) => closeVoters.some(({ answer }) => isCatchingUp(answer, readDecimal(vote.amount), rules))
+  const isApart = !weigh(voters).isMajority(closeVoters) || near.some((vote) => !close.includes(vote) && isAheadOfPools(vote))
   const majority = isApart ? near : close
   return {
     median,
@@ -128,23 +132,45 @@ function chooseMedian(votes: readonly Cast[], rules: ComparisonRules, subject: s
   const finding = isSplit ? 'They are evenly split.' : `No majority is within ${describeSpread(spread)} of each other.`
   const shared = countProviders(votes) < votes.length ? ' The sources of one provider or one stablecoin count as one.' : ''
   throw new Fault('sources_disagree', `${subject} disagree: ${listAmounts(votes)}. ${finding}${shared}`, {
-    remedy: 'Correct the source that is wrong, or add an exchange or API from another provider. Three of them may be far apart.',
+    remedy:
+      'Correct the source that is wrong, or add an exchange or API from another provider. With three of them, the median is written even if they are far apart.',
     retry: true,
   })
 }
 
-/** Whether a pool is heading for an exchange. The two halves of a split then only differ by the pool’s lag. */
+/** Whether a pool is catching up with an exchange. The two halves of a split then only differ by the pool’s lag. */
 const isGapClosing = (votes: readonly Cast[], spread: Spread): boolean =>
   votes.some(
-    (exchange) => !isPool(exchange.answer) && votes.some(({ answer }) => isHeadingFor(answer, readDecimal(exchange.amount), spread)),
+    (exchange) => !isPool(exchange.answer) && votes.some(({ answer }) => isCatchingUp(answer, readDecimal(exchange.amount), spread)),
   )
 
-/** Returns the majority of all sources that agrees on another price than the exchanges’ median, as when most exchanges have halted. */
+/**
+ * An old average times today’s price of ETH is a price that the token never had if ETH has moved, so it must not confirm a wrong exchange.
+ * The median must therefore also hold if such pools vote for their latest prices. Those cannot simply be used, because they are cheaper to
+ * manipulate. A currency that is worth about one unit of the pair’s own, as a stablecoin on its peg is, distorts nothing.
+ * @throws {Fault} `sources_disagree`.
+ */
+function assertUndistorted(votes: readonly Cast[], median: Exact, rules: ComparisonRules, subject: string): void {
+  const atLatest = votes.map((vote) => {
+    const { amount, unconverted = amount, latest = amount } = vote.answer
+    return isWithinSpread(readDecimal(amount), readDecimal(unconverted), rules) ? vote : { ...vote, amount: latest }
+  })
+  if (isWithinSpread(chooseMedian(atLatest, rules, subject), median, rules)) return
+  const message = `${subject} disagree: ${listAmounts(atLatest)}. Only the old averages of pools in another currency confirm an exchange.`
+  throw new Fault('sources_disagree', message, { remedy: DISAGREE_REMEDY, retry: true })
+}
+
+/**
+ * Returns the majority of all sources that agrees on another price than the exchanges’ median, as when most exchanges have halted. Markets in
+ * a stablecoin have a vote each here, but only beside one in dollars, which shows that their coin has kept its peg.
+ */
 function findOverruling<Each extends Cast>(votes: readonly Each[], median: Exact | Fault, rules: ComparisonRules) {
-  const ballot = weigh(votes)
-  const against = votes.filter(({ answer }) => median instanceof Fault || !isCatchingUp(answer, median, rules))
-  const voters = findCluster(sortByAmount(against), rules, ballot)
-  const theirs = ballot.medianOf(voters, rules.convention)
-  const differs = theirs && (median instanceof Fault || !isWithinSpread(theirs, median, rules))
-  return differs ? { median: theirs, voters } : undefined
+  const ungrouped = votes.map((vote) => ({ source: vote.answer.source, amount: vote.amount, vote }))
+  const ballot = weigh(ungrouped)
+  const against = ungrouped.filter(({ vote }) => median instanceof Fault || !isLaggingPool(vote.answer, median, rules))
+  const majority = findCluster(sortByAmount(against), rules, ballot)
+  const price = ballot.medianOf(majority, rules.convention)
+  if (!price || majority.every(({ vote }) => vote.answer.stablecoin)) return undefined
+  const differs = median instanceof Fault || !isWithinSpread(price, median, rules)
+  return differs ? { median: price, voters: majority.map(({ vote }) => vote) } : undefined
 }

@@ -17,7 +17,7 @@ it.each([
   ['two providers may not be apart', '100 110', {}, 'raise Max spread'],
   ['three URLs of two providers may not be apart', 'a:100 a:110 120', {}, 'raise Max spread'],
   ['the spread limit ends that', '100 130 170', {}, 'raise Spread limit'],
-  ['no percentage spans values that reach zero', '0.00003 -0.00002 0.00001', {}, 'raise Absolute spread'],
+  ['no percentage spans values that reach zero', '0.00003 -0.00002 0.00001', { maxSpreadAbs: '0' }, 'raise Absolute spread'],
   ['a spread limit of 0 turns it off', '100 110 120', { spreadLimit: '0' }, 'raise Max spread'],
   ['a max spread of 0 asks for equal values', '100 101 102', { maxSpread: '0' }, 'raise Max spread'],
   ['two halves that contradict each other give no value', '100 101 115 116', {}, 'raise Max spread'],

@@ -100,18 +100,20 @@ export function compareSources<Each extends Vote>(quotes: readonly Each[], rules
   const shared = countProviders(quotes) > 1 && countProviders(quotes) < quotes.length ? ' The sources of one provider count as one.' : ''
   const message = `${subject} disagree: ${amounts}. No majority is within ${describeSpread(mayBeApart ? limit : rules)} of each other.`
   throw new Fault('sources_disagree', message + shared, {
-    remedy: `Correct the source that is wrong, or add one from another provider. If all are right, ${widerSetting(sorted, mayBeApart)}.`,
+    remedy: `Correct the source that is wrong, or add one from another provider. If all are right, ${widerSetting(sorted, rules, mayBeApart)}.`,
     retry: true,
   })
 }
 
 /** No percentage spans values that reach zero, and small values of one sign may be on their way there. */
-function widerSetting(sorted: readonly Vote[], mayBeApart: boolean): string {
+function widerSetting(sorted: readonly Vote[], { maxSpreadAbs }: Spread, mayBeApart: boolean): string {
+  const raise = `raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”`
+  // Price oracle has no absolute spread.
+  if (maxSpreadAbs === undefined) return raise
   const signs = sorted.map(({ amount }) => readDecimal(amount).coefficient)
   if (signs.some((each) => each <= 0n) && signs.some((each) => each >= 0n)) return 'set “Absolute spread”, which is for values near zero'
-  const raise = `raise “${mayBeApart ? 'Spread limit' : 'Max spread'}”`
   const isSmall = sorted.some(({ amount }) => Math.abs(Number(amount)) < 1)
-  return isSmall ? `${raise}. For values that can come near zero, Sources has “Absolute spread”` : raise
+  return isSmall ? `${raise}. For values that can come near zero, set “Absolute spread”` : raise
 }
 
 /** Returns the wider of the two spreads. A max spread of 0 asks for equal values, such as a score, so the limit does not widen it. */

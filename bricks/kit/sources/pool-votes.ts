@@ -23,9 +23,14 @@ export function nearestShown({ amount, latest = amount }: PoolVote, target: Exac
 export const hasShown = (source: PoolVote, price: Exact, spread: Spread): boolean =>
   isWithinSpread(nearestShown(source, price), price, spread)
 
-/** Whether a pool is on its way to a price that it has not reached: it has moved towards it by more than the spread. */
-export const isHeadingFor = (source: PoolVote, price: Exact, spread: Spread): boolean =>
-  !hasShown(source, price, spread) && !isWithinSpread(nearestShown(source, price), readDecimal(source.amount), spread)
+/** Whether a pool has not reached a price yet, but has covered at least half of the way there from its average. */
+export function isCatchingUp(source: PoolVote, price: Exact, spread: Spread): boolean {
+  const reached = nearestShown(source, price)
+  const [covered, left] = [distance(reached, readDecimal(source.amount)), distance(reached, price)]
+  return !hasShown(source, price, spread) && compareDecimals(covered, left) >= 0
+}
+
+const distance = (a: Exact, b: Exact): Exact => absolute(subtract(a, b))
 
 /**
  * Gives each source one amount. A pool takes the exchange that is nearest to its latest price, and comes as close to it as the prices that
@@ -37,7 +42,7 @@ export function castVotes<Each extends PoolVote>(answers: readonly Each[]): Cast
   return answers.map((answer) => {
     const { source, amount, latest } = answer
     if (latest === undefined) return { source, amount, answer }
-    const distanceOf = (target: Exact) => absolute(subtract(target, readDecimal(latest)))
+    const distanceOf = (target: Exact) => distance(target, readDecimal(latest))
     const [target] = targets.toSorted((a, b) => compareDecimals(distanceOf(a), distanceOf(b)) || compareDecimals(a, b))
     return { source, amount: target ? writeDecimal(nearestShown(answer, target)) : amount, answer }
   })

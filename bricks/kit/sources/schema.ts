@@ -79,13 +79,15 @@ export const sourcesConfig = z.object({
     title: 'Min sources',
     widget: 'number',
     placeholder: 'more than half',
-    description: 'How many sources must answer and agree. If it is empty, three that answer are always enough for a price.',
+    description:
+      'How many sources must agree, or for a price, be within “Spread limit” of it. If it is empty, three that answer are enough for a price.',
   }),
   maxSpread: decimalSetting().default(DEFAULT_MAX_SPREAD).meta({
     title: 'Max spread',
     widget: 'number',
     unit: '%',
-    description: 'Values this close to each other agree. Two sources must agree, and three or more that do not raise an alert.',
+    description:
+      'Values this close to each other agree. If only two sources answer, they must agree. Otherwise a difference raises an alert.',
   }),
   spreadLimit: spreadLimitSetting(),
   maxSpreadAbs: decimalSetting().default('0').meta({
