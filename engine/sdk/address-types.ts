@@ -60,7 +60,7 @@ export type ConfirmAddressResult =
       ok: true
       /** The workflow with the selected sources, and a Price oracle for each other currency. Store it, and do not confirm on every build. */
       workflow: Graph
-      /** The pair and the selected entries alone, for `bricks.sources.v2`. */
+      /** The pair and the selected entries alone, for `bricks.sources.v3`. */
       settings: { pair: string; sources: Json[] }
       candidates: Candidate[]
       /** What the address is, what is assumed, and what the guards do, in sentences. */

@@ -82,6 +82,7 @@ export interface ConfirmOptions extends Pick<RunOptions, 'replies' | 'recording'
     | 'xml.v4'
     | 'sources.v1'
     | 'sources.v2'
+    | 'sources.v3'
 }
 
 /** The result of `confirmSource`. It has settings only if nothing is open. */
@@ -97,7 +98,7 @@ export type ConfirmResult =
       time: string | null
       /** The role of each row, if all rows are read. A `blank` row has no value. */
       rows: { label: string; role: 'include' | 'leave-out' | 'total' | 'blank' }[]
-      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. The reader `sources.v2` gets `proposedRange` instead of `range`. */
+      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. The readers `sources.v2` and `sources.v3` get `proposedRange` instead of `range`. */
       guards: {
         maxAgeMs?: number | undefined
         range?: { min: string; max: string } | undefined

@@ -9,7 +9,7 @@ export const addressOf = (number: number): string => getAddress(pad(toHex(number
 
 /** A view function, which gets its arguments as words and the block’s time. It returns words, a text or raw bytes, or undefined to revert. */
 type View = (args: bigint[], timeMs: number, data: Hex) => bigint | bigint[] | { text: string } | Hex | undefined
-type Contract = Record<string, View>
+export type Contract = Record<string, View>
 
 /** A chain with a block every 12 seconds up to `nowMs()`, whose contracts are functions of the time. */
 export function fakeChain(contracts: Record<string, Contract>, nowMs: () => number): Host['chain'] {

@@ -51,7 +51,7 @@ export async function confirmResponse(source: Source, choices: SourceChoices, op
     value: result.value,
     time: result.time,
     rows: rows.map(({ label, role }) => ({ label, role })),
-    guards: options.reader === 'sources.v2' ? asProposed(guards) : guards,
+    guards: options.reader === 'sources.v2' || options.reader === 'sources.v3' ? asProposed(guards) : guards,
     summary: [
       ...describeReading(confirmed, result, options.combine),
       ...(confirmed.when && choices.final === undefined ? [ASSUMED_FINAL] : []),

@@ -132,5 +132,5 @@ test.each(['v5', 'v6'])('without a reader, JSON select %s gets no field that a n
 test('without a reader, a choice to wait is kept, and a doubt says which version follows it', async () => {
   const { settings, doubts } = await confirmSource({ response: tomorrow }, { ...DATED, announced: 'wait' }, { nowMs })
   expect(settings.confirmed.time.announced).toBe('wait')
-  expect(doubts).toContainEqual(expect.stringContaining('Only sources.v2 waits'))
+  expect(doubts).toContainEqual(expect.stringContaining('Only sources.v2 and later wait'))
 })

@@ -30,6 +30,7 @@ export const READERS: Record<NonNullable<ConfirmOptions['reader']>, { format?: S
   'xml.v4': { format: 'xml' },
   'sources.v1': {},
   'sources.v2': {},
+  'sources.v3': {},
 }
 
 interface Review {
@@ -40,7 +41,8 @@ interface Review {
 
 type LimitedReview = Review & { limits: ReaderLimits }
 
-const ONLY_SOURCES_WAITS = 'Only sources.v2 waits for the day of a value that is dated ahead. Every other reader uses such a value at once.'
+const ONLY_SOURCES_WAITS =
+  'Only sources.v2 and later wait for the day of a value that is dated ahead. Every other reader uses such a value at once.'
 const STORED_NEEDS_NEWER_NODES =
   'The nodes of release 0.4.0 refuse a stored copy of these settings. To store settings for them, pass the option “reader”.'
 
@@ -92,7 +94,7 @@ function reviewWithinLimits(review: LimitedReview, reader?: ConfirmOptions['read
   const { limits } = review
   const best = reviewSource(review.response, review.choices, review.combine, {}, limits)
   if (limits.ignoresAnnounced && review.choices.announced === 'wait')
-    return refuse(best, `${reader} cannot wait for the day of a value.`, 'Use sources.v2.')
+    return refuse(best, `${reader} cannot wait for the day of a value.`, 'Use sources.v3.')
   const { format, successor } = reader ? READERS[reader] : {}
   if (format && best.response && best.response.format !== format)
     return refuse(

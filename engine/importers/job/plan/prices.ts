@@ -1,7 +1,7 @@
 import { splitPair } from '../../../../bricks/kit'
 import { type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
 import { MAX_DEFAULT_MIN_PRICES } from '../../../../bricks/kit/sources/limits'
-import { likelyMarkets, unchosenMinimum } from '../../../workflow/source/recipe/min-sources'
+import { likelyMarkets, unchosenMinimum } from '../../../workflow/compile/min-sources'
 import { CLOSED, isClosed, type Ticker } from '../tickers'
 import { UnsupportedStep } from './parts'
 import { partsOf, type Term } from './term'

@@ -1,6 +1,6 @@
 import { truncate } from '../../../../bricks/kit'
 import { defaultMinSources, MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
-import { chosenMinimum } from '../../../workflow/source/recipe/min-sources'
+import { chosenMinimum } from '../../../workflow/compile/min-sources'
 import type { Topic } from '../ask/interview'
 import { readUrl } from '../ask/typed'
 import { drawSettled, settleSources } from '../sources'

@@ -1,7 +1,7 @@
 import { pairSetting, splitPair } from '../../../../bricks/kit'
 import { EXCHANGE_IDS, type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
+import { likelyMarkets, unchosenMinimum } from '../../../workflow/compile/min-sources'
 import { MARKET_RECIPE } from '../../../workflow/source/recipe/feed-recipe'
-import { likelyMarkets, unchosenMinimum } from '../../../workflow/source/recipe/min-sources'
 import { oneOf, type Topic } from '../ask/interview'
 import { readTyped } from '../ask/typed'
 import { times } from '../tokens/numbers'

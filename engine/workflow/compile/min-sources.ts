@@ -1,4 +1,4 @@
-import { defaultMinSources, MAX_DEFAULT_MIN_PRICES } from '../../../../bricks/kit/sources/limits'
+import { defaultMinSources, MAX_DEFAULT_MIN_PRICES } from '../../../bricks/kit/sources/limits'
 
 /**
  * Returns “Min sources” for a Price oracle whose owner has chosen none. A typed minimum also needs its markets to agree, so it is typed only
