@@ -43,14 +43,14 @@ export function describeUpgrade(config: SourcesConfig, own: readonly (string | f
     isPrice && needsMany && `needs ${minSourcesOf(config)} sources, so three exchanges that agree cannot write`,
     isPrice && stablecoinRiskOf(entries.map(stablecoinOf)),
     hasPool && entries.length > 1 && 'lets one wrong source take the price beyond any that the pools have shown',
-    hasPool && 'writes a fall that only thin pools show, which is cheap to fake',
+    hasPool && entries.length > 1 && 'writes a fall that only thin pools show, which is cheap to fake',
     readsPage && SKIPS_RAISED_DIGITS,
     urls.some(({ request }) => request.auth === 'oauth2') && KEEPS_REJECTED_TOKEN,
   ])
   const changes = [
     isPrice && config.pair === undefined && 'The upgrade turns on “Market price”, which is `"isPrice": true` in a workflow file.',
     isPrice && config.outliers !== undefined && 'The newest version ignores “Outlier threshold” for a price.',
-    entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
+    entries.length > 1 && entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
     readsPage && RAISED_MARK_NEEDS_CONFIRMING,
   ]
   return risks && [risks, ...changes].filter(Boolean).join(' ')

@@ -219,7 +219,7 @@ const OTHER_PRICES = [
 const notFollowed: Record<string, RegExp> = {
   'twap-feed': /late/,
   'crypto-index': /late/,
-  'uniswap-v3': /late|crash missed/,
+  'uniswap-v3': /late/,
   'nft-floor': /late|rally held/,
   'stock-index': /rally held/,
   'fund-nav': /rally held/,

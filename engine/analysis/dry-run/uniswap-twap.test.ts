@@ -45,7 +45,7 @@ it('reads the factory’s USDC/WETH pool, in which WETH is token1', async () => 
 it.each<[string, Market, string]>([
   ['its liquidity left a week ago', { liquidity: () => 0, balances: [0, 0] }, 'holds tokens worth 0 USDC'],
   ['only uncollected tokens are left in it', { liquidity: () => 0 }, 'min depth'],
-  ['it becomes thin in a fall', { price: stepAt(20, 3000, 450), liquidity: stepAt(20, DEEP, DEEP / 100) }, 'min depth'],
+  ['those are left at a price below the reference', { liquidity: () => 0, price: () => 1000 }, 'min depth'],
   ['its history is shorter than the window', { historyMs: 10 * MINUTE_MS }, 'history is shorter'],
 ])('writes nothing, and says why, if %s', async (_, market, words) => {
   const { written, reason } = await run(market)
@@ -53,12 +53,22 @@ it.each<[string, Market, string]>([
   expect(reason).toContain(words)
 })
 
-it('follows a fall of 85 % within the window if the pool keeps its liquidity', async () => {
-  const after = async (minutes: number) => (await run({ price: stepAt(minutes, 3000, 450) })).written
+it.each([
+  ['keeps its liquidity', DEEP],
+  ['falls below its min depth', DEEP / 100],
+])('follows a fall of 85 %% within the window if the pool %s', async (_, left) => {
+  const after = async (minutes: number) =>
+    (await run({ price: stepAt(minutes, 3000, 450), liquidity: stepAt(minutes, DEEP, left) })).written
   expect(await after(5)).toBeLessThan(3000)
   expect(await after(20)).toBeLessThan(900)
   expect(await after(31)).toBeCloseTo(450, 0)
   expect(await after(600)).toBeCloseTo(450, 0)
+})
+
+it('follows a smaller fall of a thin pool from the form’s reference price', async () => {
+  const market = { price: () => 2000, liquidity: () => DEEP / 100 }
+  expect((await run(market)).written).toBeUndefined()
+  expect((await run(market, { referencePrice: '3000' })).written).toBeCloseTo(2000, 0)
 })
 
 it('averages over the form’s window', async () => {
