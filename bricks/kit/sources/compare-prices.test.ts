@@ -22,6 +22,11 @@ it.each([
 
 it.each([
   ['cannot outvote two dollar markets', '125T 125T 125T 100 101', '101, not 125, not 125, not 125'],
+  [
+    'cannot do so beside a dollar market that is near them',
+    '106.3T 106.3T 106.3T 106.3T 100 100 101.5',
+    '100.75, not 106.3, not 106.3, not 106.3, not 106.3',
+  ],
   ['cannot outvote one', '125T 125T 100', 'refused'],
   ['confirm it although one of them is wrong', '100T 500T 100', '100, not 500'],
   ['have a vote each without a dollar market', '100T 120T 150T', '120, apart'],

@@ -162,15 +162,17 @@ function assertUndistorted(votes: readonly Cast[], median: Exact, rules: Compari
 
 /**
  * Returns the majority of all sources that agrees on another price than the exchanges’ median, as when most exchanges have halted. Markets in
- * a stablecoin have a vote each here, but only beside one in dollars, which shows that their coin has kept its peg.
+ * a stablecoin count one by one here, but only the majority’s markets in dollars give its price.
  */
 function findOverruling<Each extends Cast>(votes: readonly Each[], median: Exact | Fault, rules: ComparisonRules) {
   const ungrouped = votes.map((vote) => ({ source: vote.answer.source, amount: vote.amount, vote }))
   const ballot = weigh(ungrouped)
   const against = ungrouped.filter(({ vote }) => median instanceof Fault || !isLaggingPool(vote.answer, median, rules))
   const majority = findCluster(sortByAmount(against), rules, ballot)
-  const price = ballot.medianOf(majority, rules.convention)
-  if (!price || majority.every(({ vote }) => vote.answer.stablecoin)) return undefined
+  const isAllInStablecoins = votes.every(({ answer }) => answer.stablecoin)
+  const pricing = majority.filter(({ vote }) => isAllInStablecoins || !vote.answer.stablecoin)
+  const price = ballot.medianOf(pricing, rules.convention)
+  if (!price) return undefined
   const differs = median instanceof Fault || !isWithinSpread(price, median, rules)
   return differs ? { median: price, voters: majority.map(({ vote }) => vote) } : undefined
 }

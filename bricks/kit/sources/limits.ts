@@ -10,7 +10,7 @@ export const DEFAULT_MAX_SPREAD = '5'
 /** The default of “Spread limit” for a number that is not a price, in percent. */
 export const DEFAULT_SPREAD_LIMIT = '25'
 
-/** The default of “Spread limit” for a price: a factor of three. In the crash of 10 October 2025, the two closest markets were up to twofold apart. */
+/** The default of “Spread limit” for a price: a factor of three. In the crash of 10 October 2025, the two closest markets were up to a factor of two apart. */
 export const PRICE_SPREAD_LIMIT = '200'
 
 /** Unless the owner types a minimum, this many sources are enough for a price. */
