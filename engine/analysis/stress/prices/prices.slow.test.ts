@@ -40,26 +40,27 @@ describe('two pools and an exchange', () => {
   })
 })
 
-it('a single pool refuses to be empty, damps a swap, lags by its window, stops in a crash, and decides alone', async () => {
+it('a single pool refuses to be empty, damps a swap, lags by its window, and decides alone', async () => {
   const result = await stress(priceFeedOf([poolB], IN_ETH))
-  expect(findingsOf(result)).toEqual(['Pool B × 1000'])
+  expect(findingsOf(result)).toEqual(['Pool B × 1000', 'Pool B ÷ 1000'])
   expect(Number(result.reached[0]?.value)).toBeCloseTo(1170, 0)
-  expect(result).toMatchObject({ incomplete: false, same: 2, refused: 6 })
+  expect(result).toMatchObject({ incomplete: false, same: 2, refused: 5 })
   // 10 ^ (12 s / 30 min) is 1.0155.
   expect(result.notes).toEqual([expect.stringContaining('one block moves feed by up to 1.6\u00a0%')])
-  expect(outcomesOf(result)).toEqual(['crash missed', 'rally late', 'depeg late'])
-  expect(result.events[0]?.cause).toMatchObject({
-    reason: expect.stringContaining('min depth'),
-    remedy: expect.stringMatching(/^Add three/),
-  })
+  expect(outcomesOf(result)).toEqual(['crash late', 'rally late', 'depeg late'])
   expect(result.events[1]).toMatchObject({ delayMs: 1_800_000, cause: { node: 'read', reason: expect.stringContaining('average') } })
   expect(providersOf(result.decidingSources)).toEqual(['Pool B'])
 })
 
-it('a Curve pool follows a depeg with its average, and stops in a crash that drains it', async () => {
+it('a crash is missed if the drained pool is still above its confirmed price', async () => {
+  const result = await stress(priceFeedOf([{ ...poolA, confirmedPrice: '0.1' }], IN_ETH))
+  expect(result.events[0]).toMatchObject({ event: 'crash', outcome: 'missed', cause: { reason: expect.stringContaining('min depth') } })
+})
+
+it('a Curve pool follows a fall with its average, unless its first coin falls below the average’s cap', async () => {
   const result = await stress(priceFeedOf([ENTRIES.curve]))
   expect(findingsOf(result)).toEqual(['Curve ÷ 1000'])
-  expect(outcomesOf(result)).toEqual(['crash missed', 'depeg late'])
+  expect(outcomesOf(result)).toEqual(['crash late', 'depeg late'])
   const ofCoin0 = await stress(priceFeedOf([ENTRIES.curveCoin0]))
   expect(outcomesOf(ofCoin0)).toEqual(['crash missed', 'depeg late'])
   expect([result.incomplete, ofCoin0.incomplete]).toEqual([false, false])
