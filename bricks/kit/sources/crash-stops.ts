@@ -39,7 +39,10 @@ interface PriceList {
 
 const isWide = (percent: string): boolean => Number(percent) >= Number(PRICE_SPREAD_LIMIT)
 
-/** Says why a list of market prices would give no value in a crash, and what to add or clear. An only exchange is compared with nothing. */
+/**
+ * Says why a list of market prices would give no value in a crash, and what to add or clear. A list of a single exchange gets no warning,
+ * because no other source can disagree with it.
+ */
 function findCrashStops(list: PriceList): CrashStop[] {
   const found = [checkPoolsOnly(list) ?? checkProviders(list), checkMinimum(list), checkSpread(list)]
   return found.flatMap((stop) => (stop ? { ...stop, subject: list.subject } : []))
@@ -61,13 +64,16 @@ const checkProviders: StopCheck = ({ exchanges, pools, maxSpread, sharedCoin }) 
   const isCompared = pools > 0 || (exchanges.length > 1 && !isWide(maxSpread))
   if (providers >= MIN_PROVIDERS_APART || !isCompared) return undefined
   const within = `must stay within ${maxSpread}\u00a0% of each other`
-  const ofOne = pools > 0 ? 'beside its pools, which lag in a fast fall and become thin' : `behind its sources, which ${within}`
+  const ofOne =
+    pools > 0
+      ? 'has only one exchange or API beside its pools, which lag in a fast fall and become thin'
+      : `gets all its prices from the same exchange or API, and they ${within}`
   const ofTwo = pools > 0 ? `Once its pools are thin, those two ${within}` : `They ${within}`
   const shared = sharedCoin ? `. The markets in ${sharedCoin} count as one` : ''
   const missing = providers === 1 ? 'two more independent exchanges or APIs' : 'a third independent exchange or API'
   return {
     key: `providers ${providers} ${pools > 0 ? 'with pools' : 'alone'} ${maxSpread}`,
-    reason: (providers === 1 ? `has only one exchange or API ${ofOne}` : `has only two independent exchanges or APIs. ${ofTwo}`) + shared,
+    reason: (providers === 1 ? ofOne : `has only two independent exchanges or APIs. ${ofTwo}`) + shared,
     remedy: `Add ${missing}${sharedCoin ? ', or turn on “Convert to dollars”' : ''}.`,
   }
 }
@@ -88,7 +94,7 @@ const checkSpread: StopCheck = ({ exchanges, pools, maxSpread, spreadLimit, wide
   if (countProviders(exchanges) + pools < MIN_PROVIDERS_APART || isWide(limit)) return undefined
   return {
     key: `spread ${limit}`,
-    reason: `needs most of its sources within ${limit}\u00a0% of each other, but real markets have been twofold apart`,
+    reason: `needs most of its sources within ${limit}\u00a0% of each other, but real markets have been a factor of two apart`,
     remedy: Number(maxSpread) > 0 ? widerLimit : 'Clear “Max spread”.',
   }
 }
@@ -122,7 +128,10 @@ function widerLimitOf(config: SourcesConfig): string {
   if (isMixed(config.sources)) return setLimitBeside('Lower of rate and market')
   if (versionOf(config) < 3) return UPGRADE
   if (followsPriceRule(config)) return CLEAR_LIMIT
-  return `Turn on “Market price”${config.spreadLimit === undefined ? '' : ', and clear “Spread limit”'}.`
+  const andLimit = config.spreadLimit === undefined ? '' : ', and clear “Spread limit”'
+  if (Number(config.maxSpreadAbs) === 0) return `Turn on “Market price”${andLimit}.`
+  const isMarkedAsPrice = config.pair !== undefined || config.isPrice === true
+  return `Set “Absolute spread” to 0${andLimit}.${isMarkedAsPrice ? '' : ' Also turn on “Market price”.'}`
 }
 
 /** The settings of Price oracle that decide how its markets are compared. The first two versions have no max spread, and compare nothing. */
