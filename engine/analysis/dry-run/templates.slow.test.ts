@@ -218,14 +218,13 @@ const OTHER_PRICES = [
 /** The true events that a price template must not write at once. Its note or its summary says why. */
 const notFollowed: Record<string, RegExp> = {
   'twap-feed': /late/,
-  'crypto-index': /late/,
   'uniswap-v3': /late/,
   'nft-floor': /late|rally held/,
   'stock-index': /rally held/,
   'fund-nav': /rally held/,
   'volatility-index': /crash held/,
-  'fx-rate': /late|depeg missed with one lost/,
-  'gold-price': /late|depeg missed with one lost/,
+  'fx-rate': /depeg missed with one lost/,
+  'gold-price': /depeg missed with one lost/,
   'dex-best-route': /depeg missed|with one lost/,
 }
 
