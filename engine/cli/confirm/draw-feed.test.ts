@@ -45,7 +45,7 @@ test('the guideâ€™s Interval, which is chosen before the source, has the recipeâ
 test.each([
   [{}, 3_600_000, /old price.*add --recipe\.$/],
   [{ everyMs: 60_000 }, 60_000, /1,440 times a day.*add --recipe\.$/],
-  [{ everyMs: 7_200_000, recipe: true }, 7_200_000, /old price.*For that, leave out --every\.$/],
+  [{ everyMs: 7_200_000, recipe: true }, 7_200_000, /old price.*To build the feed that way, leave out --every\.$/],
 ])('a price with the options %j runs every %i ms without Deviation, and warns', async (feed, everyMs, warning) => {
   const drawn = await confirm(TICKER, feed)
   expect(drawn).toMatchObject({ interval: { everyMs }, sources: { isPrice: true }, warnings: [expect.stringMatching(warning)] })

@@ -40,7 +40,8 @@ export async function joinSources(
 ): Promise<Outcome> {
   const [before, isDrawn] = 'feed' in to ? [to.feed.settings, to.isDrawn] : [to.node.config, true]
   const listed = 'feed' in to ? NO_VALUES : await readListValues(to.graph, to.node, context)
-  const probed = await reviewAddresses(addresses, before, listed, context)
+  const version = 'feed' in to ? undefined : to.node.version
+  const probed = await reviewAddresses(addresses, before, listed, { ...context, version })
   const { pair } = probed.settings
   if (probed.reviews.some(({ questions }) => questions.length > 0)) return { reviews: [], addresses: probed.reviews }
   if (pair === undefined && urls.some(({ quote }) => quote)) throw new UsageError('--quote needs a pair, to which it converts. Add --pair.')
@@ -89,7 +90,7 @@ function warnAboutFeed(graph: Graph, { feed, recipeOption }: Extract<Destination
   if (!gap) return []
   const isTypedSlow = (feed.everyMs ?? 0) > MARKET_RECIPE.everyMs
   const steps = [...(feed.recipe ? [] : [`add ${recipeOption}`]), ...(isTypedSlow ? ['leave out --every'] : [])]
-  return [`${gap} For that, ${steps.join(' and ')}.`]
+  return [`${gap} To build the feed that way, ${steps.join(' and ')}.`]
 }
 
 /** Returns how many entries a Sources brick has, and how many of them a run needs. */

@@ -34,7 +34,7 @@ export function useAddress(text: string, target: AddressTarget | undefined) {
   const isUnfinished = useIsTyping() && last?.contract !== contract
   const body =
     isActive && isWhole && !isUnfinished && chain && !target.isOldVersion
-      ? { ...answers, chain, address, settings: target.settings }
+      ? { ...answers, chain, address, settings: target.settings, version: target.version }
       : undefined
   const request = body && JSON.stringify([body, attempt.count])
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { bricks as allBricks } from '../../../../bricks'
 import { addressOf, fakeChain, fakePool, fakeToken } from '../../../../bricks/kit/onchain/fake-chain.fixture'
 import { fakeHttp } from '../../../../bricks/kit/run-brick.fixture'
+import { marketEntry } from '../../../../bricks/sources/entries.fixture'
 import { catalogueOf, newestBrick } from '../../compile/catalogue'
 import { compile } from '../../compile/compile'
 import { emptyGraph } from '../../graph/graph'
@@ -38,7 +39,7 @@ const CONTRACTS = {
   },
 }
 
-function probe(address, query = {}, { contracts = {}, prices = {}, settings = {} } = {}) {
+function probe(address, query = {}, { contracts = {}, prices = {}, settings = {}, version = 3 } = {}) {
   const dollars = { eth: 2000, tkn: 2400, ...prices }
   const { http } = fakeHttp(({ url }) => {
     const [, symbol] = /bitstamp.*\/(\w+)usd\/$/.exec(url) ?? /coinbase.*\/(ETH)-USD\//.exec(url) ?? []
@@ -47,7 +48,7 @@ function probe(address, query = {}, { contracts = {}, prices = {}, settings = {}
     return last ? { body: JSON.stringify(ticker) } : { status: 404 }
   })
   const host = { http, chain: fakeChain({ ...CONTRACTS, ...contracts }, () => NOW_MS) }
-  return probeAddress({ chain, address, ...query }, { host, nowMs: NOW_MS, settings })
+  return probeAddress({ chain, address, ...query }, { host, nowMs: NOW_MS, settings, version })
 }
 
 const selectedOf = ({ candidates }) => candidates.filter(({ isSelected }) => isSelected).map(({ entry }) => entry)
@@ -289,4 +290,11 @@ it('advises steps that fit a transaction for a long history', async () => {
 it('names a main coin by its usual symbol', async () => {
   const [{ name }] = selectedOf(await probe(DEEP, {}, { contracts: { [WETH]: fakeToken('WΞTH') } }))
   expect(name).toContain('TKN/WETH')
+})
+
+it('judges a list by the minimum of its brick’s version', async () => {
+  const settings = { pair: 'TKN/USD', sources: ['kraken', 'gemini', 'coinbase', 'okx'].map((exchange) => marketEntry(exchange)) }
+  const notesOf = async (version) => (await probe(TKN, {}, { settings, version })).notes.join()
+  expect(await notesOf(2)).toContain('A run needs 4 of the 6 sources')
+  expect(await notesOf(3)).not.toContain('A run needs')
 })

@@ -95,10 +95,8 @@ function select(probe: Probe, pools: readonly Priced[], others: readonly Priced[
   const sound = usable(pools).filter(agrees).filter(isDeep)
   const wired = new Set([...[...listed, ...probe.listedUrls].map(quoteOfEntry), sound[0]?.currency])
   const offChain = countOffChain(probe)
-  const exchanges = rankExchanges(usable(markets).filter(agrees), quote, wired).slice(
-    0,
-    Math.max(0, Math.min(room, ENOUGH_EXCHANGES - offChain)),
-  )
+  const ranked = rankExchanges(usable(markets).filter(agrees), quote, wired)
+  const exchanges = limitExchanges(ranked, new Set([quote, ...wired]), offChain).slice(0, room)
   const prices = [...limitPools(probe, sound, offChain + exchanges.length).slice(0, room - exchanges.length), ...exchanges]
   // A rate is proposed only where no market is, or to a list of rates.
   const own = usable(others).filter(({ entry }) => 'contract' in entry && isSameAddress(entry.contract, address))
@@ -118,6 +116,24 @@ function rankExchanges(markets: readonly Priced[], quote: string, wired: Readonl
   return markets
     .toSorted((a, b) => costOf(a) - costOf(b))
     .filter(({ entry }, at, all) => all.findIndex((other) => providerOfEntry(other.entry) === providerOfEntry(entry)) === at)
+}
+
+/**
+ * Takes the ranked exchanges that a list with `listedCount` exchanges and APIs needs. A new conversion is one more brick that can fail, so it
+ * is accepted only to reach three. Adds a warning to the exchanges that are left out for that reason.
+ */
+function limitExchanges(ranked: readonly Priced[], converted: ReadonlySet<string | undefined>, listedCount: number): Priced[] {
+  const taken: Priced[] = []
+  for (const exchange of ranked) {
+    const { currency, warnings } = exchange
+    const count = listedCount + taken.length
+    if (count >= ENOUGH_EXCHANGES) break
+    const needsConversion = !converted.has(currency) && !taken.some((each) => each.currency === currency)
+    if (needsConversion && count >= MAX_DEFAULT_MIN_PRICES)
+      warnings.push(`It is left out because it needs another brick to convert ${currency}.`)
+    else taken.push(exchange)
+  }
+  return taken
 }
 
 /**

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { readDecimal, writeDecimal } from '../../../../bricks/kit'
 import { Fault } from '../../../../bricks/kit/fault'
 import { attempt } from '../../../../bricks/kit/sources/compare'
-import { isPoolEntry, voterOf } from '../../../../bricks/kit/sources/entry-traits'
+import { isPoolEntry, otherQuotesOf, voterOf } from '../../../../bricks/kit/sources/entry-traits'
 import { MAX_SOURCES } from '../../../../bricks/kit/sources/limits'
 import { sourcesConfig } from '../../../../bricks/kit/sources/schema'
 import { aggregate } from '../../../../bricks/sources/aggregate'
@@ -50,15 +50,17 @@ it('a proposed list writes without its pools if the token has two exchanges, and
     const { config, note } = proposeFor(poolCurrencies, exchanges)
     const listed = config.sources.filter((entry) => !isPoolEntry(entry))
     expect(config.sources.some(isPoolEntry)).toBe(true)
+    const convertedCount = exchanges.filter((id) => ['USD', poolCurrencies[0]].includes(CURRENCIES[id])).length
+    expect(listed.length).toBeGreaterThanOrEqual(Math.max(Math.min(exchanges.length, 3), Math.min(convertedCount, 4)))
     for (const state of ['down', 'thin']) {
       expect(writtenBy(config, state)).toBe(exchanges.length >= 2 ? '40' : undefined)
-      for (const lost of listed) expect(writtenBy(config, state, lost)).toBe(exchanges.length >= 4 ? '40' : undefined)
+      for (const lost of listed) expect(writtenBy(config, state, lost)).toBe(listed.length >= 4 ? '40' : undefined)
     }
     if (exchanges.length >= 2) expect(writtenBy(config, 'stuck')).toBe('40')
-    if (exchanges.length >= 4) for (const lost of listed) expect(writtenBy(config, 'stuck', lost)).toBe('40')
+    if (listed.length >= 4) for (const lost of listed) expect(writtenBy(config, 'stuck', lost)).toBe('40')
 
     if (exchanges.length < 2) expect(note).toContain('can stop while the pools’ chain is down')
-    else if (exchanges.length < 4) expect(note).toContain('stops if an exchange fails too')
+    else if (listed.length < 4) expect(note).toContain('stops if an exchange fails too')
     else expect(note).toBe('')
   })
   fc.assert(property, { numRuns: 300 })
@@ -67,4 +69,21 @@ it('a proposed list writes without its pools if the token has two exchanges, and
 it('the note counts a typed minimum', () => {
   const { sources } = proposeFor(['USD', 'USD', 'USD'], Object.keys(CURRENCIES)).config
   expect(describeDependence({ pair, minSources: 5 }, sources).join()).toContain('A run needs 5 of the 7 sources, and 4 are off chain.')
+})
+
+it.each([
+  ['USD', ['kraken', 'coinbase', 'bitstamp', 'gate'], 3, []],
+  ['USD', ['kraken', 'coinbase', 'gate', 'okx'], 3, ['USDT']],
+  ['USD', ['kraken', 'coinbase', 'gate', 'mexc'], 4, ['USDT']],
+  ['USDT', ['kraken', 'coinbase', 'bitstamp', 'gate'], 4, ['USDT']],
+])('a new conversion is added only to reach three exchanges: pools in %s, and %j', (currency, exchanges, count, conversions) => {
+  const { config } = proposeFor([currency, currency], exchanges)
+  expect(config.sources.filter((entry) => !isPoolEntry(entry))).toHaveLength(count)
+  expect(otherQuotesOf(config)).toEqual(conversions)
+})
+
+it('the note counts the unset minimum of the brick’s version', () => {
+  const { sources } = proposeFor(['USD', 'USD', 'USD'], Object.keys(CURRENCIES)).config
+  expect(describeDependence({ pair }, sources, 2).join()).toContain('A run needs 4 of the 7 sources, and 4 are off chain.')
+  expect(describeDependence({ pair }, sources, 3)).toEqual([])
 })
