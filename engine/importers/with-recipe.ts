@@ -6,8 +6,8 @@ import { describeRecipeGap, findPriceFeeds } from '../workflow/source/recipe/rec
 import type { Draft } from './draft'
 
 /**
- * Drafts a feed of a market price by its recipe if that `isWanted`, and warns if the result departs from it. Only a finished draft shows
- * whether it is such a feed, so `draft` is called a second time for one.
+ * Drafts a workflow, and warns if it is a feed of a market price that departs from the recipe. If `isWanted` is true, such a feed follows
+ * the recipe where the text allows it. Only a finished draft shows whether it is such a feed, so `draft` is called a second time for one.
  */
 export function withRecipe(isWanted: boolean, draft: (followsRecipe: boolean) => Draft): Draft {
   const plain = draft(false)
@@ -18,8 +18,8 @@ export function withRecipe(isWanted: boolean, draft: (followsRecipe: boolean) =>
   if (!gap) return result
   const optionHelps = followed.graph !== null && describeRecipeGap(followed.graph) === undefined
   const remedy = optionHelps
-    ? 'For that, add the option “recipe” (--recipe).'
-    : 'The option “recipe” keeps what you have given, so change that, or edit the workflow.'
+    ? 'To build the feed that way, add the option “recipe” (--recipe).'
+    : 'To build the feed that way, state that interval and that move as the schedule and the condition of the write, or edit the workflow’s trigger and put a Deviation before Feed write.'
   return { ...result, warnings: [`${gap} ${remedy}`] }
 }
 

@@ -99,14 +99,18 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
       .all('average')
       .some((token) => token.value === 'time' || !(reading.slots.has('sources') || reading.slotOf.get(token) === 'across'))
   const usualInterval = isConditional || isOverTime || subject.waits ? subject.every : `${STEADY_RECIPE.everyMs} ms`
-  const { run, intervalMs } = drawSchedule(drafting, followsRecipe ? `${MARKET_RECIPE.everyMs} ms` : usualInterval, isConditional)
+  const saysWhen = isConditional || subject.waits || SCHEDULE.some((slot) => reading.slots.has(slot))
+  const mayAddDeviation = followsRecipe && destination === 'feed' && !saysWhen
+  const writesOnMove = condition.move !== undefined && condition.move.size !== '0' && interview.peek('scope') !== 'message'
+  // The recipe’s interval is affordable only if a run neither writes nor sends a message until the price has moved.
+  const takesRecipeInterval = mayAddDeviation || (followsRecipe && writesOnMove)
+  const { run, intervalMs } = drawSchedule(drafting, takesRecipeInterval ? `${MARKET_RECIPE.everyMs} ms` : usualInterval, isConditional)
   let value = subject.draw(run, condition)
   if (isOverTime) {
     reading.claim('average', reading.free('average'))
     value = sketch.add('twap', { windowMs: interview.settle(averageTopic) }, { value }).port('value')
   }
-  const saysWhen = isConditional || subject.waits || SCHEDULE.some((slot) => reading.slots.has(slot))
-  const takesDeviation = followsRecipe && destination === 'feed' && !saysWhen && intervalMs < MARKET_RECIPE.deviation.heartbeatMs
+  const takesDeviation = mayAddDeviation && intervalMs < MARKET_RECIPE.deviation.heartbeatMs
   const move = takesDeviation ? RECIPE_MOVE : condition.move
   const branches = move
     ? [drawMove(drafting, value, move, { intervalMs, writes: destination !== 'notify' })]

@@ -62,8 +62,11 @@ export function json(drafting: Drafting): Subject {
         ...(maxSpreadAbs && { maxSpreadAbs }),
       }
       const awaited = isOnce ? when : undefined
-      const value = drawSettled(drafting, sources, { run, condition, settings, isFinal: awaited !== undefined })
-      return drawAgreement(drafting, value, awaited, isOnce)
+      const drawn = drawSettled(drafting, sources, { run, condition, settings, isFinal: awaited !== undefined })
+      // A price has a lower unset minimum, and only the drawn brick shows whether the value is one.
+      const assumed = interview.chips.find(({ id, by }) => id === 'minSources' && by === 'assumed')
+      if (assumed && drawn.minSources) assumed.label = minSourcesTopic(count).format(drawn.minSources)
+      return drawAgreement(drafting, drawn.value, awaited, isOnce)
     },
   }
 }

@@ -1,6 +1,8 @@
 import { describeSelection } from '../../../../bricks/kit/confirmed/describe'
 import type { Confirmed } from '../../../../bricks/kit/confirmed/schema'
+import { minSourcesOf } from '../../../../bricks/kit/sources/entry-traits'
 import { defaultMinSources } from '../../../../bricks/kit/sources/limits'
+import { sourcesConfig } from '../../../../bricks/kit/sources/schema'
 import type { GraphNode, PortRef } from '../../../workflow/graph/graph'
 import { type ConfirmedSource, drawSource } from '../../../workflow/source/draw-sources'
 import { describePriceGuess } from '../../../workflow/source/recipe/market-price'
@@ -74,12 +76,15 @@ export function settleSources(drafting: Drafting, [first, ...others]: SourcePlan
   return { sources: settled, maxSpreadAbs }
 }
 
-/** Adds the bricks that read the sources, and returns their value. `settings` are those of the Sources brick, if they get one. */
+/**
+ * Adds the bricks that read the sources, and returns their value. `settings` are those of the Sources brick, if they get one. `minSources` is
+ * how many of them that brick needs.
+ */
 export function drawSettled(
   { sketch }: Drafting,
   sources: readonly [SettledSource, ...SettledSource[]],
   { run, condition, settings, isFinal }: { run: PortRef; condition: Condition; settings: GraphNode['config']; isFinal: boolean },
-): PortRef {
+): { value: PortRef; minSources?: number | undefined } {
   const [first, second] = sources
   function record(drawn: readonly SettledSource[], { value, reader }: { value: PortRef; reader: string }): PortRef {
     for (const { entry, planned } of drawn) {
@@ -96,17 +101,19 @@ export function drawSettled(
     )
   }
   // JSON select judges a response that nobody has seen, and a single value has nothing to be compared with.
-  if (isFinal || (first.unconfirmed && !second && !first.when)) return drawAlone(first)
+  if (isFinal || (first.unconfirmed && !second && !first.when)) return { value: drawAlone(first) }
   if (!sources.some(({ unconfirmed }) => unconfirmed && needsJsonSelect(unconfirmed))) {
     const live = sources.map(({ guard }) => asLive(guard(condition, false)))
     const drawn = drawSources(sketch.add, run, live, settings)
     first.entry.notes.push(...describePriceGuess(settings, drawn.config))
-    return record(sources, drawn)
+    const config = sourcesConfig.safeParse(drawn.config).data
+    return { value: record(sources, drawn), minSources: config && minSourcesOf(config) }
   }
   const inputs = Object.fromEntries(sources.map((source, at) => [`value${at + 1}`, drawAlone(source)]))
   const value = drawAgreeingValues(sketch, sketch.add('merge', { give: 'list', count: sources.length }, inputs).port('value'))
   const minItems = settings.minSources ?? defaultMinSources(sources.length)
-  return sketch.add('list', { operation: 'median', convention: 'mean-of-two', minItems, fillValues: 'keep' }, { value }).port('value')
+  const median = sketch.add('list', { operation: 'median', convention: 'mean-of-two', minItems, fillValues: 'keep' }, { value })
+  return { value: median.port('value') }
 }
 
 /** A number that was confirmed as a final result may get a fraction if it keeps changing. */

@@ -347,3 +347,14 @@ describe('a confirmed source', () => {
     })
   })
 })
+
+it.each([
+  ['price', 'at least 3 of 6 must answer'],
+  ['visitors', 'at least 4 of 6 must answer'],
+])('shows the unset minimum of six sources of “%s”', (field, label) => {
+  const urls = [...'abcdef'].map((name) => `https://api.${name}.com/p`)
+  const bodies = Object.fromEntries(urls.map((url) => [url, JSON.stringify({ [field]: '3000.5' })]))
+  const drafted = draftWith(`write $.${field} from ${urls.join(', ')} hourly`, bodies, { across: 'median' })
+  expect(drafted.chips.find(({ id }) => id === 'minSources')).toMatchObject({ label, by: 'assumed' })
+  expect(drafted.graph?.nodes.find(({ brick }) => brick === 'sources')?.config).not.toHaveProperty('minSources')
+})
