@@ -50,7 +50,9 @@ export function describeUpgrade(config: SourcesConfig, own: readonly (string | f
   const changes = [
     isPrice && config.pair === undefined && 'The upgrade turns on “Market price”, which is `"isPrice": true` in a workflow file.',
     isPrice && config.outliers !== undefined && 'The newest version ignores “Outlier threshold” for a price.',
-    entries.length > 1 && entries.every(isPoolEntry) && 'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
+    entries.length > 1 &&
+      entries.every(isPoolEntry) &&
+      'The newest version stops while all pools are thin, so add exchanges with the upgrade.',
     readsPage && RAISED_MARK_NEEDS_CONFIRMING,
   ]
   return risks && [risks, ...changes].filter(Boolean).join(' ')

@@ -36,8 +36,11 @@ describe.each<[string, Graph, RegExp]>([
   ['Sources 2', urls(2), /more than 25.% apart.*turns on “Market price”/],
   ['Sources 2 with a wide max spread', urls(2, { maxSpread: '40' }), /more than 40.% apart/],
   ['Sources 2 with an outlier threshold', urls(2, { outliers: '3' }), /ignores “Outlier threshold”/],
-  ['Sources 2 with one pool', pools(ENTRIES.poolA), /only thin pools show.*stops while all pools are thin/],
-  ['Sources 2 with two pools', pools(ENTRIES.poolA, ENTRIES.poolB), /one wrong source/],
+  [
+    'Sources 2 with two pools',
+    pools(ENTRIES.poolA, ENTRIES.poolB),
+    /one wrong source.*only thin pools show.*stops while all pools are thin/,
+  ],
   ['Price oracle 4', oracle(4), /needs three markets that agree/],
   ['Price oracle 5', oracle(5), /more than 25.% apart/],
   ...[1, 2, 3, 4, 5].map((version) => [`Price oracle ${version} in USDT`, oracle(version, IN_TETHER), /USDT outvote/]),

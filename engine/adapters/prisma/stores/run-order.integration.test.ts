@@ -70,6 +70,7 @@ describe('calls that no run has recorded', () => {
     status: 'open',
     updatedMs: 10,
     matchedBy: null,
+    hasKnownIds: false,
     ...fields,
   })
   const fenceOf = async (id: string) =>
@@ -80,7 +81,7 @@ describe('calls that no run has recorded', () => {
     await store.addUnknownCalls(id, [callOf('a0', { status: 'recalled', work: null, timeMs: 99 })], 1)
     expect([await fenceOf(id), await store.fenceSummary(id)]).toEqual([
       undefined,
-      { hasUnknownCalls: true, newestOpenMs: null, hasUnreadable: false },
+      { hasUnknownCalls: true, newestOpenMs: null, hasUnreadable: false, hasOtherIds: false },
     ])
     const calls = [callOf('a1', { timeMs: 20 }), callOf('a2', { work: null })]
     await store.addUnknownCalls(id, [callOf('a3', { status: 'seen' }), ...calls], 2)

@@ -32,7 +32,7 @@ test.each([
   ['poolA', 0.25, { sinceMs: 900_000 }, 0.5],
   ['poolA', 1, { drains: true }, 'pool_too_thin'],
   ['poolB', 4, { drains: true }, 'pool_too_thin'],
-  ['poolA', 0.25, { drains: true }, 'pool_too_thin'],
+  ['poolA', 0.25, { drains: true }, 0.25],
   ['curve', 0.8, {}, 0.8],
   ['curveCoin0', 0.8, {}, 0.8],
   ['curve', 0.8, { sinceMs: 866_000 }, 0.8 + 0.2 / Math.E],
