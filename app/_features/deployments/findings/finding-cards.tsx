@@ -72,7 +72,9 @@ function FindingCard({ context, ...group }: FindingGroup & { context: ActionCont
     symptoms.length > 0 && <Related key="symptoms" title={texts.symptoms} findings={symptoms} context={context} />,
   ].filter(Boolean)
   const whole = { ...card, action: button, children: folded.length > 0 && folded }
-  const isExplained = first.cause === 'safe_short_of_funds' || symptoms.some((one) => one.headline === harm)
+  // A truncated reason may end before it names the cause.
+  const hasWholeReason = symptoms.some((one) => one.headline === harm) && !harm.endsWith('…')
+  const isExplained = first.cause === 'safe_short_of_funds' || hasWholeReason
   return isOfOpenItems(first) ? <OpenItemsCard {...context} card={whole} isExplained={isExplained} /> : <Notice {...whole} />
 }
 
