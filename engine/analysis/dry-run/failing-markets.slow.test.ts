@@ -134,7 +134,7 @@ it('a feed made before OKX moved to USDC settles while Kraken limits six of seve
     {
       code: 'newer_version',
       message: expect.stringContaining('OKX no longer has dollar pairs'),
-      fix: { kind: 'upgrade-node', version: 5 },
+      choices: [{ kind: 'upgrade-node', version: 6, config: { minSources: 3 } }, { kind: 'upgrade-node' }],
     },
   ])
 })
