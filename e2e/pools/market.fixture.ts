@@ -24,10 +24,12 @@ export async function openMarket() {
   const usdc = await chain.createToken('USDC', 6, addressOf('USDC'))
   const weth = await chain.createToken('WETH', 18, addressOf('WETH'))
 
-  /** Dollar prices. Bitstamp lists each symbol that has one, and Kraken only the main coins. */
+  /** Dollar prices. Bitstamp and the APIs at `apiN.example` list each symbol that has one, and Kraken only the main coins. */
   const prices: Record<string, number | undefined> = { ETH: 2000, USDC: 1 }
   function exchangesAt(nowMs: number): Host['http'] {
     return fakeHttp(({ url }) => {
+      const api = /api\d\.example\/(\w+)/.exec(url)
+      if (api) return { body: JSON.stringify({ price: prices[api[1] ?? '']?.toFixed(8) }), receivedAtMs: nowMs }
       const [, onBitstamp = '', onKraken] = /bitstamp.*\/(\w+)usd\/$|kraken.*=(ETH|USDC)USD$/.exec(url) ?? []
       const last = prices[onKraken ?? onBitstamp.toUpperCase()]?.toFixed(8)
       if (!last) return { status: 404 }
