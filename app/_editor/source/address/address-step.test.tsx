@@ -35,7 +35,6 @@ test.each([
   ['Check the feed’s heartbeat. If it is longer, raise “Max age”.', true],
   ['Check the chain and the address.', false],
 ])('a refusal that says “%s” asks for a max age: %s', (remedy, isAsked) => {
-  const form = vi.spyOn(questions, 'MaxAgeForm').mockReturnValue(null)
-  renderToStaticMarkup(<AddressStep state={{ problem: { remedy }, answers: { call: '' } }} target={{}} />)
-  expect(form.mock.calls.length > 0).toBe(isAsked)
+  const html = renderToStaticMarkup(<AddressStep state={{ problem: { remedy }, answers: { call: '' } }} target={{}} />)
+  expect(html.includes(`placeholder="${texts.maxAge.example}"`)).toBe(isAsked)
 })
