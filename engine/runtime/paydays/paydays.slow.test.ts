@@ -219,6 +219,8 @@ test('a payday is checked as soon as the search finds its id used', async () => 
   await installation.node?.finalize()
   const isDue = async () =>
     (await query('select check_ms <= $2 as due from payday where deployment_id = $1', [job.queue.id, clock.nowMs()]))[0].due
+  // A young payday is checked every few seconds, so its backoff is set to that of an old one.
+  await query('update payday set check_ms = $2 where deployment_id = $1', [job.queue.id, clock.nowMs() + HOUR_MS])
   expect(await isDue()).toBe(false)
   await syncPayments(deps)
   expect(await isDue()).toBe(true)
