@@ -65,7 +65,8 @@ export async function syncAnvilClock(url: string): Promise<void> {
   for (let sentS = 0; sentS !== nowS(); ) {
     sentS = nowS()
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'evm_setTime', params: [sentS] })
-    await (await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).text()
+    const signal = AbortSignal.timeout(30_000)
+    await (await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body, signal })).text()
   }
 }
 

@@ -1,6 +1,8 @@
-import type { AddressInfo } from 'node:net'
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { SMTPServer } from 'smtp-server'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, onTestFinished, test } from 'vitest'
 import type { MailRequest } from '../../../bricks/kit'
 import { guardedSocket } from '../http'
 import { createMail } from '.'
@@ -120,4 +122,22 @@ test('nothing is said in the clear, nor to a server whose certificate nobody vou
   for (const security of ['starttls', 'tls'] as const)
     await expect(open.send(message(server, { security, timeoutMs: 2000 }))).rejects.toMatchObject({ code: 'mail_unreachable' })
   expect(received).toEqual([])
+})
+
+test.each([
+  ['never greets', 0, ''],
+  ['drips its reply', 0, '220 ready\r\n'],
+  ['accepts the connection after the timeout, and then drips its reply', 400, '220 ready\r\n'],
+])('a server that %s is given up', async (_, connectMs, greeting) => {
+  const server = createServer((socket) => {
+    socket.on('error', () => {}).write(greeting)
+    const timer = setInterval(() => greeting && socket.write('250-wait\r\n'), 20)
+    socket.resume().on('close', () => clearInterval(timer))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const { port } = server.address() as AddressInfo
+  const open = (host: string) => sleep(connectMs).then(() => guardedSocket(() => true)(host, port))
+  const sending = createMail({ open }).send(message(`127.0.0.1:${port}`, { timeoutMs: 200 }))
+  await expect(sending).rejects.toMatchObject({ code: 'mail_unreachable', retry: true })
 })

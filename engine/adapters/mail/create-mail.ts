@@ -22,6 +22,7 @@ export function createMail({ open }: { open(host: string, port: number): Promise
       ])
       const from = singleSender(addresses(message.from), message.from)
       let socket: Socket | undefined
+      let hasEnded = false
       const transport = createTransport({
         host,
         port,
@@ -36,6 +37,8 @@ export function createMail({ open }: { open(host: string, port: number): Promise
         getSocket(_: unknown, done: (error: Error | null, found?: { connection: Socket }) => void) {
           open(host, port).then(
             (connection) => {
+              // A connection that opens after the deadline must send nothing, because the message already counts as failed.
+              if (hasEnded) return void connection.destroy()
               socket = connection
               done(null, { connection })
             },
@@ -43,17 +46,21 @@ export function createMail({ open }: { open(host: string, port: number): Promise
           )
         },
       })
-      const timer = setTimeout(() => socket?.destroy(new Error('The request timed out.')), timeoutMs)
+      let timer: NodeJS.Timeout | undefined
+      const deadline = new Promise<never>((_, reject) => {
+        timer = setTimeout(() => reject(new Error('The request timed out.')), timeoutMs)
+      })
       try {
         const { to, envelopeTo = to, subject, text, messageId } = message
         const envelope = { from: from.address, to: [...envelopeTo] }
-        const sent = await transport.sendMail({ from, to: [...to], envelope, subject, text, messageId })
+        const sent = await Promise.race([transport.sendMail({ from, to: [...to], envelope, subject, text, messageId }), deadline])
         return { accepted: z.array(z.string()).parse(sent.accepted), rejected: rejectionsOf(sent) }
       } catch (error) {
         const rejected = rejectionsOf(error)
         if (rejected.length > 0) return { accepted: [], rejected }
         throw toFault(error, message)
       } finally {
+        hasEnded = true
         clearTimeout(timer)
         transport.close()
         socket?.destroy()

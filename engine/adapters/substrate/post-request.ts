@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { Json } from '../../../bricks/kit'
 import { NotANode } from '../json-rpc/network-errors'
 import { isClientRejectedStatus, isRateLimitError } from '../json-rpc/node-limits'
+import { postToNode } from '../json-rpc/post-to-node'
 
 /** The largest response. Metadata and the events of a full block need a few megabytes as hex. */
 const MAX_RESPONSE_BYTES = 16_777_216
@@ -30,8 +31,7 @@ export async function postRequest(
   signal: AbortSignal,
   fetch: typeof globalThis.fetch,
 ): Promise<RpcResponse> {
-  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-  const reply = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body, redirect: 'error', signal })
+  const reply = await postToNode(url, { jsonrpc: '2.0', id: 1, method, params }, signal, fetch)
   const text = await readText(reply)
   const response = parseResponse(text)
   if (reply.status === 429 || (response && 'error' in response && isBusy(response.error))) throw new NotANode('is rate limiting')

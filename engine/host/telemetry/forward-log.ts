@@ -12,7 +12,7 @@ export function forwardLog(url: string): void {
     const sent: Promise<unknown> = fetch(url, {
       method: 'POST',
       body: `${line}\n`,
-      redirect: 'error',
+      redirect: 'manual',
       signal: AbortSignal.timeout(TIMEOUT_MS),
     })
       .then((response) => response.body?.cancel())

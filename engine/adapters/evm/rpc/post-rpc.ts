@@ -1,4 +1,5 @@
 import { Fault } from '../../../../bricks/kit'
+import { postToNode } from '../../json-rpc/post-to-node'
 
 export const MAX_BYTES = 4_194_304
 
@@ -10,8 +11,7 @@ export async function postRpc(
   signal: AbortSignal,
   fetch: typeof globalThis.fetch,
 ): Promise<{ status: number; text: string; retryAfter: string | null }> {
-  const headers = { 'content-type': 'application/json' }
-  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(rpcRequest), redirect: 'error', signal })
+  const response = await postToNode(url, rpcRequest, signal, fetch)
   // The body is read whatever the status, because nodes send JSON-RPC errors with any status. A proxy’s error page fails later, when it is
   // parsed as JSON.
   const decoder = new TextDecoder()

@@ -7,6 +7,7 @@ import { DEFAULT_HEDGE_MS, type NodeFault, type NodeRanking, type RpcFetch } fro
 import { NotANode } from '../../../adapters/json-rpc/network-errors'
 import { NodeBehind } from '../../../adapters/json-rpc/node-behind'
 import { isClientRejectedStatus, isPrunedResponse, isRateLimitError } from '../../../adapters/json-rpc/node-limits'
+import { isRedirectStatus, NO_REDIRECT } from '../../../adapters/json-rpc/post-to-node'
 import type { BlockTag, LaggingNode } from '../../../protocol/health/nodes-behind'
 import { ssrfExemptionFor } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
@@ -199,7 +200,7 @@ export function createNodeFetch(allow: readonly string[], options: NodeFetchOpti
               async (method, ...params) => {
                 const { url: address, headers } = extractBasicAuth(url, { 'content-type': 'application/json' })
                 const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-                const init: RequestInit = { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs), redirect: 'error' }
+                const init: RequestInit = { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs), redirect: NO_REDIRECT }
                 const { result } = await readResult(await withBackoff(node, init, () => send(node, address, init)), id)
                 if (result === undefined) throw new Error(`The node gave no result for ${method}.`)
                 return result
@@ -238,7 +239,7 @@ const problemOf = (verdict: string): string => (verdict === FINAL_TOO_EARLY ? ve
 const kindOf = (verdict: string): NodeFault['kind'] => (verdict.endsWith('already used') ? 'minor' : undefined)
 
 const problemOfStatus = ({ status }: { status: number }): string | undefined =>
-  isClientRejectedStatus(status) || status >= 500 ? `responded with HTTP status ${status}` : undefined
+  isRedirectStatus(status) || isClientRejectedStatus(status) || status >= 500 ? `responded with HTTP status ${status}` : undefined
 
 /** Returns a function that repeats a failure without a request. A rate limit keeps its Retry-After. */
 function replayOf({ status, headers }: { status: number; headers?: Headers }, problem: string): () => Promise<Response> {
