@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import * as z from 'zod'
 import { routes as described } from '../_schemas'
-import { ProblemError, readProblem, routePath, toProblem } from './api'
+import { callApi, ProblemError, readProblem, routePath, routes, toProblem } from './api'
 
 it('takes replies as they are: none holds what JSON cannot, or what its schema would make another thing of', () => {
   const found: string[] = []
@@ -15,6 +15,17 @@ it('takes replies as they are: none holds what JSON cannot, or what its schema w
       },
     })
   expect(found).toEqual([])
+})
+
+it('gives up a request whose reply stalls', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals())
+  vi.stubGlobal('fetch', async (_: string, { signal }: RequestInit) => {
+    return new Response(new ReadableStream({ start: (body) => signal?.addEventListener('abort', () => body.error(signal.reason)) }))
+  })
+  const failure = callApi(routes.getHealth, {}).catch(toProblem)
+  await vi.advanceTimersByTimeAsync(150_000)
+  expect(await failure).toMatchObject({ code: 'offline' })
 })
 
 it('fills in an address', () => {

@@ -8,6 +8,9 @@ export { localProblem, offline, type Problem, ProblemError, readProblem, toProbl
 /** The API’s base URL in the browser. */
 export const API_BASE = withBasePath('/api/v1')
 
+/** Longer than the server’s own limits for a job and for a dry run. A page that polls sends nothing more while a request is open. */
+const TIMEOUT_MS = { read: 150_000, write: 330_000 }
+
 /** An operation in the browser: its method and path, with the types of its input and response. */
 export interface Operation<R extends Route = Route> {
   method: Route['method']
@@ -44,20 +47,29 @@ export async function callApi<R extends Route>(
   { signal }: { signal?: AbortSignal } = {},
 ): Promise<RouteReply<R>> {
   const { params, query, body } = input as { params?: Record<string, unknown>; query?: Record<string, unknown>; body?: unknown }
+  signal?.throwIfAborted()
+  const request = new AbortController()
+  const abort = () => request.abort(signal?.reason)
+  const timer = setTimeout(abort, method === 'GET' ? TIMEOUT_MS.read : TIMEOUT_MS.write)
+  signal?.addEventListener('abort', abort)
   let response: Response
+  let text: string
   try {
     response = await fetch(routePath(path, params, query), {
       method,
       headers: { accept: 'application/json', ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      ...(signal ? { signal } : {}),
+      signal: request.signal,
       cache: 'no-store',
     })
+    text = await response.text()
   } catch (cause) {
     if (signal?.aborted) throw cause
     throw offline(cause)
+  } finally {
+    clearTimeout(timer)
+    signal?.removeEventListener('abort', abort)
   }
-  const text = await response.text()
   if (!response.ok) throw new ProblemError(readProblem(response, text))
   return JSON.parse(text) as RouteReply<R>
 }

@@ -19,6 +19,8 @@ export interface LiveRun {
 }
 
 const RETRY_MS = 3000
+/** A stream without an event for this long is opened again. An EventSource hides heartbeats, so it may have died silently. */
+const MAX_SILENCE_MS = 30_000
 /** The run’s rows are refetched after its events. This delay turns a burst of events into one request. */
 const REFETCH_DELAY_MS = 300
 /** The polling interval while a due run or a settlement is waiting, because no event reports the reason. */
@@ -72,11 +74,22 @@ export function useRun(id: string): LiveRun {
     let source: EventSource | undefined
     let reconnectTimer: ReturnType<typeof setTimeout> | undefined
     let refetchTimer: ReturnType<typeof setTimeout> | undefined
+    let silenceTimer: ReturnType<typeof setTimeout> | undefined
     const onDisconnect = () => setStream((before) => (before.kind === 'retrying' ? before : { kind: 'retrying', sinceMs: Date.now() }))
+    function restartSilenceTimer() {
+      clearTimeout(silenceTimer)
+      silenceTimer = setTimeout(() => {
+        if (source?.readyState === EventSource.CONNECTING) onDisconnect()
+        open()
+      }, MAX_SILENCE_MS)
+    }
     function open() {
+      source?.close()
+      restartSilenceTimer()
       source = new EventSource(routePath(streams.runEvents.path, { id }, lastSeq.current > 0 ? { after: lastSeq.current } : {}))
       source.onopen = () => setStream({ kind: 'live' })
       source.onmessage = ({ data: text }) => {
+        restartSilenceTimer()
         const event = readMessage(String(text))
         if (!event) return
         applyEvents([event])
@@ -96,6 +109,7 @@ export function useRun(id: string): LiveRun {
       source?.close()
       clearTimeout(reconnectTimer)
       clearTimeout(refetchTimer)
+      clearTimeout(silenceTimer)
     }
   }, [id, loaded, isFinished, isCleared])
 
