@@ -118,3 +118,20 @@ test('at most 64 tasks run at once, each runs once, and an answer is retried', a
   await until(() => answered.length === 80)
   expect(handle).toHaveBeenCalledTimes(80)
 })
+
+test('an answer that hangs is sent again once the node has reconnected', async () => {
+  const polls: ServerResponse[] = []
+  const answers: ServerResponse[] = []
+  const { clock, statuses } = await connectTo(({ url }, response) => (url?.endsWith('/poll') ? polls : answers).push(response))
+  await until(() => polls.length === 1)
+  polls[0]?.end(reply([taskOf(1)]))
+  await until(() => answers.length === 1 && polls.length === 2)
+  polls[1]?.destroy()
+  await until(() => statuses.at(-1)?.isConnected === false)
+  await clock.advance(1_000)
+  await until(() => polls.length === 3)
+  polls[2]?.end(reply())
+  await until(() => answers[0]?.closed)
+  await clock.advance(1_000)
+  await expect.poll(() => answers.length).toBe(2)
+})

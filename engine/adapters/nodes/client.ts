@@ -12,6 +12,7 @@ import {
   MAX_HELD_TASKS,
   MAX_TASKS_PER_POLL,
   NODE_PROTOCOL,
+  POLL_WAIT_MS,
   type Poll,
   type PoolLocation,
   pollReplySchema,
@@ -29,6 +30,8 @@ const MAX_BACKOFF_MS = 8_000
 const MAX_ANSWER_ATTEMPTS = 8
 /** The pause after a poll that returned early without a new task, so that no installation can keep the node in a busy loop. */
 const IDLE_PAUSE_MS = 250
+/** How long the reply to a poll may take to begin. A node whose connection went silent polls again before it counts as offline. */
+const POLL_TIMEOUT_MS = { waiting: POLL_WAIT_MS + 6_000, immediate: 15_000 }
 
 /** A node’s answer to a task. A refusal may include the newest act that the node knows, which a restored installation may have lost. */
 export type NodeAnswer = { result: unknown } | { fault: FaultData; newestAct?: SignedAct }
@@ -79,6 +82,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   let lastPollMs = 0
   let takesCheckpoints = false
   let openPoll = new AbortController()
+  const openAnswers = new Set<AbortController>()
 
   function startQueued() {
     while (running.size < MAX_RUNNING_TASKS && !signal.aborted) {
@@ -111,7 +115,10 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   /** Sends an answer. Returns the fault if the installation rejected it permanently. */
   async function send(body: string): Promise<Fault | undefined> {
     for (let attempt = 0; attempt < MAX_ANSWER_ATTEMPTS && !signal.aborted; attempt++) {
-      const posted = await postSigned({ at, path: 'answer', body, timeMs: Math.round(clock.nowMs()), signer, signal })
+      const request = new AbortController()
+      openAnswers.add(request)
+      const posted = await postSigned({ at, path: 'answer', body, timeMs: Math.round(clock.nowMs()), signer, signal: request.signal })
+      openAnswers.delete(request)
       if (posted.ok) return undefined
       if (!posted.fault.retry) return posted.fault
       await clock.sleep(backoffMs(attempt), { signal })
@@ -149,6 +156,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
       timeMs: lastPollMs,
       signer,
       signal: openPoll.signal,
+      headersTimeoutMs: request.wait ? POLL_TIMEOUT_MS.waiting : POLL_TIMEOUT_MS.immediate,
     })
     if (!posted.ok && posted.minTimeMs !== undefined) lastPollMs = posted.minTimeMs
     if (posted.ok && (pollReplySchema.safeParse(posted.json).data?.tasks.length ?? 0) > limit)
@@ -193,6 +201,8 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
       const status: NodeStatus = await poll(isConnected).catch((error) => ({ isConnected: false, fault: Fault.from(error).toJSON() }))
       if (signal.aborted) return
       if (openPoll.signal.aborted && !status.isConnected) continue
+      // Answers from before a reconnection may be waiting on dead connections, so they are sent again. Duplicates are ignored.
+      if (status.isConnected && !isConnected) for (const request of openAnswers) request.abort()
       isConnected = status.isConnected
       onStatus(status)
       startQueued()
@@ -206,7 +216,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     refresh: () => openPoll.abort(),
     async stop() {
       stopping.abort()
-      openPoll.abort()
+      for (const request of [openPoll, ...openAnswers]) request.abort()
       await Promise.all([polling, ...running])
     },
   }

@@ -26,6 +26,8 @@ interface Post {
   headers: Record<string, string>
   body: string
   signal: AbortSignal
+  /** A shorter limit on the time until the reply begins. It detects a silent connection without cutting off a large reply. */
+  headersTimeoutMs?: number
 }
 
 type SignedPost = Omit<Post, 'headers'> & { path: NodePath; timeMs: number; signer: Signer }
@@ -35,11 +37,13 @@ export const postSigned = ({ timeMs, signer, ...post }: SignedPost): Promise<Pos
   postToInstallation({ ...post, headers: signRequest(post.path, post.body, timeMs, (digest) => signer.sign(digest)) })
 
 /** Sends one request to an installation. It never throws, never follows a redirect, and bounds the reply’s size and time. */
-export async function postToInstallation({ at, path, headers, body, signal }: Post): Promise<PostResult> {
+export async function postToInstallation({ at, path, headers, body, signal, headersTimeoutMs }: Post): Promise<PostResult> {
   const base = at.replace(/\/+$/, '')
   const request = new AbortController()
   const abort = () => request.abort()
-  const timer = setTimeout(() => request.abort(new Error(`no response within ${TIMEOUT_MS[path] / 1000} s`)), TIMEOUT_MS[path])
+  const abortAfter = (ms: number) => setTimeout(() => request.abort(new Error(`no response within ${ms / 1000} s`)), ms)
+  const timer = abortAfter(TIMEOUT_MS[path])
+  const headersTimer = headersTimeoutMs === undefined ? undefined : abortAfter(headersTimeoutMs)
   signal.addEventListener('abort', abort)
   try {
     signal.throwIfAborted()
@@ -50,6 +54,7 @@ export async function postToInstallation({ at, path, headers, body, signal }: Po
       redirect: 'manual',
       signal: request.signal,
     })
+    clearTimeout(headersTimer)
     return await readReply(response, base, path)
   } catch (error) {
     const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
@@ -59,6 +64,7 @@ export async function postToInstallation({ at, path, headers, body, signal }: Po
     }
   } finally {
     clearTimeout(timer)
+    clearTimeout(headersTimer)
     signal.removeEventListener('abort', abort)
     // Closes the connection if the body was not read to its end.
     abort()
