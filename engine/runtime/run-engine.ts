@@ -23,6 +23,8 @@ import { listenForReorgs } from './tx-monitor/reorg'
 export interface RunningEngine {
   /** Stops the engine after its active runs have finished the work in progress. */
   stop(): Promise<void>
+  /** Whether the engine is working on a run. */
+  hasRuns?(): boolean
   /** Returns why this engine gets no runs, or else how the engines disagree about the dispatcher, if they do. */
   dispatcherProblem?(): Promise<DispatcherProblem | undefined>
   /** Whether the engine currently starts fewer runs because requests wait for `PHAT_HOST_RATE`, which all engines share. */
@@ -34,6 +36,7 @@ export interface RunningEngine {
 /** A running engine that can be notified when `deps.chains` has changed. */
 export interface ReconfigurableEngine extends RunningEngine {
   followChains(): void
+  hasRuns(): boolean
   dispatcherProblem(): Promise<DispatcherProblem | undefined>
 }
 
@@ -90,6 +93,7 @@ export async function runEngine(
   return {
     followChains: watchers.follow,
     dispatcherProblem: dispatcher.problem,
+    hasRuns: dispatcher.hasRuns,
     async stop() {
       await Promise.all([
         ...unlisten.map((end) => end()),

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { checkSessionMode } from '../../adapters/prisma/detect-pooler'
 import { connectOrExplain } from '../../adapters/prisma/open-connection'
 import { openSharedPool } from '../../adapters/prisma/pool'
@@ -19,10 +20,12 @@ import { openEnginePort } from '../../host/telemetry/engine-port'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
 import { watchReadiness } from '../../host/telemetry/readiness'
 import type { RunWatcher } from '../../interfaces'
+import { hasStuckLoop } from '../../runtime/async/stuck-loops'
 import { type Engine, openEngine, settingsFromEnv } from '../../server'
 import { type Command, EXIT } from '../command'
 import { followMigrations } from '../follow-migrations'
 import { withRunningServiceUrls, workersUrlIn } from '../local-parts'
+import { awaitShutdown } from '../terminal/await-shutdown'
 import { exitWithError } from '../terminal/exit-with-error'
 import { stopSignal } from '../terminal/stop-signal'
 
@@ -30,6 +33,7 @@ const help = `Usage: phat engine [--follow-migrations]
 
 Runs the engine, which schedules runs, runs the workers and sends transactions. Any number of engines can share one database.
 SIGTERM or Ctrl-C drains it: it starts no new runs, finishes those in progress, and exits. A second signal, more than a second later, ends it at once.
+It waits at most ten minutes for its runs, and 15 seconds for anything else.
 On another machine, first run “phat restore” on a file from “phat pack-engine” to install the keys and addresses.
 It finds the database and the chain of a running “phat start” through PHAT_DIR.
 
@@ -78,6 +82,8 @@ export const command: Command = {
   },
 }
 
+const STUCK_CHECK_MS = 60_000
+
 async function runUntilStopped(followsMigrations: boolean): Promise<void> {
   let engine: Engine | undefined
   let running: Awaited<ReturnType<Engine['start']>> | undefined
@@ -92,6 +98,7 @@ async function runUntilStopped(followsMigrations: boolean): Promise<void> {
   const port = await openEnginePort(
     {
       state: () => (isDraining ? 'draining' : engine ? 'running' : 'starting'),
+      isStuck: () => hasStuckLoop(systemClock),
       readiness,
       health: async () => ({ ...(await engine?.health()), nodes: await engine?.nodeFigures() }),
       metrics,
@@ -118,13 +125,16 @@ async function runUntilStopped(followsMigrations: boolean): Promise<void> {
     recordEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
     releaseMemoryWhenIdle()
+    // A stuck loop is logged even if nobody asks the probes.
+    setInterval(() => hasStuckLoop(systemClock), STUCK_CHECK_MS).unref()
     await Promise.race([stopSignal(), once(migration.signal, 'abort')])
     isDraining = true
     log(
       'notice',
       'The engine is draining: it finishes the runs in progress and starts no new ones. Signal it again to exit immediately. No run is lost either way.',
     )
-    await engine.close()
+    const hasStopped = await awaitShutdown(systemClock, engine.close(), () => running?.hasRuns?.() ?? false)
+    if (!hasStopped) warn('The engine exits without waiting any longer for its loops and connections. No run is lost.')
   } finally {
     port.close()
   }

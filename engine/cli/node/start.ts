@@ -2,6 +2,7 @@ import path from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Fault } from '../../../bricks/kit'
 import { systemClock } from '../../adapters/clock/system-clock'
+import { limitIdleConnections } from '../../adapters/http/proxy-fetch'
 import { openActivity } from '../../host/node/activity'
 import { openNodeChains } from '../../host/node/chains'
 import { startNodeDatabase } from '../../host/node/database'
@@ -16,6 +17,7 @@ import { stopForwardingLog } from '../../host/telemetry/forward-log'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
 import type { ProbeServer } from '../../host/telemetry/probe-server'
 import { EXIT, UsageError } from '../command'
+import { awaitShutdown } from '../terminal/await-shutdown'
 import { stopSignal } from '../terminal/stop-signal'
 import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs, readConnection } from './options'
 
@@ -29,6 +31,7 @@ export async function start(args: string[]): Promise<number> {
   // On a machine with much memory, V8 by default lets the heap grow to four times its live size before collecting garbage.
   setFlagsFromString('--heap-growing-percent=70')
   checkLogSettings()
+  limitIdleConnections()
   const enclave = await loadEnclave(values)
   const folder = enclave ? enclave.provideFolder(dir) : openFolder(dir)
   const lock = lockFolder(folder, 'start')
@@ -65,7 +68,7 @@ export async function start(args: string[]): Promise<number> {
       const node = await runNode({ folder, settings, database, chains, clock: systemClock, enclave: claim })
       const hasCrashed = await Promise.race([stopped.then(() => false), database.exited.then(() => true)])
       if (!hasCrashed) log('notice', 'The node is stopping. Signal it again to exit immediately; its journal is safe either way.')
-      await node.stop()
+      if (!(await awaitShutdown(systemClock, node.stop()))) warn('The node stops without waiting any longer for its tasks.')
       if (hasCrashed)
         throw new Fault('node_journal_down', 'The node’s database has stopped.', {
           remedy: `Read ${path.join(folder.paths.postgres, 'postgres.log')}, and start the node again.`,

@@ -1,6 +1,7 @@
 import { Counter, Gauge, Registry } from 'prom-client'
 import { Fault } from '../../../bricks/kit'
 import type { WallClock } from '../../interfaces'
+import { hasStuckLoop } from '../../runtime/async/stuck-loops'
 import { openProbeServer, type ProbeReply, type ProbeServer } from '../telemetry/probe-server'
 import type { NodeFolder } from './folder'
 import type { MonitorAddress } from './settings'
@@ -12,6 +13,8 @@ import { type NodeStatus, readStatus } from './status'
  */
 export function openMonitor(folder: NodeFolder, address: MonitorAddress, clock: WallClock): Promise<ProbeServer> {
   async function respond(path: string | undefined): Promise<ProbeReply> {
+    const isProbe = path === '/healthz' || path === '/readyz'
+    if (isProbe && hasStuckLoop(clock)) return [503, 'A loop is stuck. The node’s log says so.\n']
     if (path === '/healthz') return [200, 'ok\n']
     if (path !== '/readyz' && path !== '/metrics') return [404, 'A node answers /healthz, /readyz and /metrics.\n']
     const status = readStatus(folder, clock.nowMs())

@@ -35,6 +35,7 @@ export async function startAfterHold(
   })
   return {
     dispatcherProblem: async () => engine?.dispatcherProblem?.(),
+    hasRuns: () => engine?.hasRuns?.() ?? false,
     isHostLimited: () => engine?.isHostLimited?.() ?? false,
     nodeFigures: async () => engine?.nodeFigures?.() ?? [],
     stop: () => loop.stop().then(() => engine?.stop()),

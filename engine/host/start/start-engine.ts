@@ -237,6 +237,7 @@ async function startLoops(
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       dispatcherProblem: engine.dispatcherProblem,
+      hasRuns: engine.hasRuns,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.callAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
         await Promise.all(

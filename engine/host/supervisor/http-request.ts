@@ -26,14 +26,15 @@ export async function httpRequest(
 const pingAgent = new http.Agent({ keepAlive: true })
 
 /**
- * The liveness probe of an HTTP server on this machine, which resolves on any response. It also resolves while the machine has lost the
- * server's address, as a laptop does in another network, because a restarted server could not listen there.
+ * The liveness probe of an HTTP server on this machine, which resolves on any response unless it `needsOk`. It also resolves while the
+ * machine has lost the server's address, as a laptop does in another network, because a restarted server could not listen there.
  */
-export async function pingHttp(url: string): Promise<void> {
+export async function pingHttp(url: string, { needsOk = false } = {}): Promise<void> {
   const host = new URL(url).hostname.replace(/^\[|\]$/g, '')
   if (host !== '127.0.0.1' && (await listenError(0, host)) !== undefined) return
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     http.get(url, { agent: pingAgent, signal: AbortSignal.timeout(PING_TIMEOUT_MS) }, resolve).on('error', reject)
   })
   await response.toArray()
+  if (needsOk && response.statusCode !== 200) throw new Error(`${url} responded with status ${response.statusCode}.`)
 }

@@ -173,7 +173,7 @@ export async function startEngine(context: ServiceContext): Promise<RunningServi
   const childEnv: NodeJS.ProcessEnv = { ...MALLOC_DEFAULTS, ...process.env, NODE_ENV: 'production', ...env }
   const child = startNode(context, 'engine', ['phat.mjs', 'engine'], childEnv, 'phat.mjs')
   await waitUntilReady(child, async () => (await probe(`${env.ENGINE_URL}/health`)).status === 200, logProgress(context, child))
-  return { ...child, ping: () => pingHttp(`${env.ENGINE_URL}/healthz`), detail: `port ${env.ENGINE_PORT}` }
+  return { ...child, ping: () => pingHttp(`${env.ENGINE_URL}/healthz`, { needsOk: true }), detail: `port ${env.ENGINE_PORT}` }
 }
 
 const NEXT = 'node_modules/next/dist/bin/next'

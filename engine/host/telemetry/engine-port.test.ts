@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { pingHttp } from '../supervisor/http-request'
 import { PING_INTERVAL_MS } from '../supervisor/watchdog'
 import { createEngineMetrics } from './engine-metrics'
 import { type MonitoredEngine, openEnginePort } from './engine-port'
@@ -9,7 +10,13 @@ function engineThat(state: ReturnType<MonitoredEngine['state']>, hasDatabase: bo
     databaseAnswers: async () => hasDatabase,
     dispatcherProblem: async () => (code ? { code, problem: 'The problem.', remedy: 'The remedy.' } : undefined),
   })
-  return { state: () => state, readiness, health: async () => ({}), metrics: createEngineMetrics({ readiness, backlog: async () => 7 }) }
+  return {
+    state: () => state,
+    isStuck: () => false,
+    readiness,
+    health: async () => ({}),
+    metrics: createEngineMetrics({ readiness, backlog: async () => 7 }),
+  }
 }
 
 test.each([
@@ -34,6 +41,16 @@ test.each([
   expect([ready.status, await ready.text()]).toEqual([status, body])
   expect((await fetch(`${url}/healthz`)).status).toBe(200)
   expect((await (await fetch(`${url}/metrics`)).text()).match(/(?<=^phat_engine_)\w+ \d+$/gm)).toEqual(gauges)
+})
+
+test('an engine with a stuck loop fails both probes and the supervisor’s ping', async () => {
+  let isStuck = false
+  const { url, close } = await openEnginePort({ ...engineThat('running', true), isStuck: () => isStuck }, '127.0.0.1', '0')
+  onTestFinished(close)
+  await pingHttp(`${url}/healthz`, { needsOk: true })
+  isStuck = true
+  expect(await Promise.all(['/healthz', '/readyz'].map(async (path) => (await fetch(url + path)).status))).toEqual([503, 503])
+  await expect(pingHttp(`${url}/healthz`, { needsOk: true })).rejects.toThrow('503')
 })
 
 test('a connection stays open between the supervisor’s pings', async () => {

@@ -7,6 +7,8 @@ import { singleFlight } from './single-flight'
 /** The engine that the port reports on. */
 export interface MonitoredEngine {
   state(): 'starting' | 'running' | 'draining'
+  /** Whether a loop hangs, which only a restart ends. */
+  isStuck(): boolean
   readiness(): Promise<Readiness>
   health(): Promise<object>
   metrics: Pick<EngineMetrics, 'contentType' | 'read'>
@@ -22,7 +24,10 @@ export function openEnginePort(engine: MonitoredEngine, host: string, port: stri
   const metrics = singleFlight(engine.metrics.read)
 
   async function respond({ url = '', socket }: IncomingMessage): Promise<ProbeReply> {
-    switch (url.split('?')[0]) {
+    const [path] = url.split('?')
+    const isProbe = path === '/healthz' || path === '/readyz'
+    if (isProbe && engine.isStuck()) return [503, 'A loop is stuck. The engine’s log names it.\n']
+    switch (path) {
       case '/healthz':
         return [200, 'ok\n']
       case '/readyz':
@@ -33,7 +38,11 @@ export function openEnginePort(engine: MonitoredEngine, host: string, port: stri
         // The reply names chains and their nodes, and this port requires no token.
         if (socket.remoteAddress !== socket.localAddress) return [403, 'Only this machine may ask for /health. Ask /readyz.\n']
         if (engine.state() === 'starting') return [503, '{"ok":false,"starting":true}', 'application/json']
-        return [200, JSON.stringify({ ...(await engine.health()), ok: true, draining: engine.state() === 'draining' }), 'application/json']
+        return [
+          200,
+          JSON.stringify({ ...(await engine.health()), ok: !engine.isStuck(), draining: engine.state() === 'draining' }),
+          'application/json',
+        ]
       default:
         return [404, 'An engine answers /healthz, /readyz, /metrics and /health.\n']
     }

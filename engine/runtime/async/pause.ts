@@ -1,4 +1,5 @@
 import type { Clock } from '../../interfaces'
+import { markAsleep, markProgress } from './stuck-loops'
 
 /** A reusable sleep that can be interrupted. Only one caller may wait on it at a time. */
 export interface Pause {
@@ -24,8 +25,10 @@ export function createPause(clock: Clock, loop?: AbortSignal): Pause {
         const until = new Promise<void>((resolve) => {
           wake = resolve
         })
+        markAsleep(loop)
         await clock.sleep(ms, { until, loop })
       }
+      markProgress(loop)
       isEnded = false
     },
   }

@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../adapters/clock/system-clock'
-import { createManualClock } from '../testing/test-clock.fixture'
+import { createManualClock, createSteppedClock } from '../testing/test-clock.fixture'
 import { type PollContext, type PollOptions, startPollLoop } from './poll-loop'
+import { hasStuckLoop, markProgress, STUCK_AFTER_MS } from './stuck-loops'
 
 /** Starts a loop on a manual clock, and records when each poll began and which errors were reported. */
 function start(poll: (context: PollContext) => Promise<number>, options: Partial<PollOptions> = {}) {
@@ -70,4 +71,51 @@ test('on the system clock a delay elapses, and an endless one lasts until the st
   await systemClock.sleep(20)
   await loop.stop()
   expect(polledAt).toHaveLength(2)
+})
+
+/** A stepped clock moves while a poll hangs, whereas `advance` would wait for the poll. */
+function startStepped(poll: (context: PollContext) => Promise<number>) {
+  const clock = createSteppedClock(0)
+  const errors: string[] = []
+  const loop = startPollLoop({ clock, onError: (message) => errors.push(message) }, poll)
+  onTestFinished(() => void loop.stop())
+  return { clock, loop, errors }
+}
+
+test('a poll that hangs is stuck, and is reported once, until it returns', async () => {
+  let end: ((delayMs: number) => void) | undefined
+  const { clock, errors } = startStepped(() => new Promise((resolve) => (end = resolve)))
+  await expect.poll(() => end).toBeDefined()
+  clock.shiftWallClock(STUCK_AFTER_MS - 1)
+  expect(hasStuckLoop(clock)).toBe(false)
+  clock.shiftWallClock(1)
+  expect([hasStuckLoop(clock), hasStuckLoop(clock), errors.length]).toEqual([true, true, 1])
+  end?.(Number.POSITIVE_INFINITY)
+  await expect.poll(() => hasStuckLoop(clock)).toBe(false)
+})
+
+test.each(['pause', 'sleep'] as const)('a poll is not stuck during a %s of any length', async (wait) => {
+  let isPolling = false
+  const { clock } = startStepped((context) => {
+    isPolling = true
+    return context[wait](Number.POSITIVE_INFINITY).then(() => 0)
+  })
+  await expect.poll(() => isPolling).toBe(true)
+  clock.shiftWallClock(2 * STUCK_AFTER_MS)
+  expect(hasStuckLoop(clock)).toBe(false)
+})
+
+test('a long poll is stuck only once it has stopped making progress', async () => {
+  let signal: AbortSignal | undefined
+  const { clock } = startStepped((context) => {
+    signal = context.signal
+    return new Promise(() => {})
+  })
+  await expect.poll(() => signal).toBeDefined()
+  clock.shiftWallClock(STUCK_AFTER_MS - 1)
+  markProgress(signal)
+  clock.shiftWallClock(STUCK_AFTER_MS - 1)
+  expect(hasStuckLoop(clock)).toBe(false)
+  clock.shiftWallClock(1)
+  expect(hasStuckLoop(clock)).toBe(true)
 })

@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { Clock } from '../../interfaces'
 import { createPause } from './pause'
+import { markAsleep, markProgress, watchLoop } from './stuck-loops'
 
 /** A background loop that is running. */
 export interface PollLoop {
@@ -23,7 +24,7 @@ export interface PollContext {
 /** Options of {@link startPollLoop}. */
 export interface PollOptions {
   clock: Clock
-  /** Receives the message of an error that a poll throws, unless the loop is already stopping. */
+  /** Receives the message of an error that a poll throws, unless the loop is already stopping, and of a poll that is stuck. */
   onError(message: string): void
   /** The delay after a poll that threw. The default is two seconds. */
   retryMs?: number
@@ -44,7 +45,13 @@ export function startPollLoop(
   const stopping = new AbortController()
   const { signal } = stopping
   const pause = createPause(clock, signal)
-  const context: PollContext = { signal, pause: pause.take, sleep: (ms) => clock.sleep(ms, { signal, loop: signal }) }
+  watchLoop(clock, signal, onError)
+  async function sleep(ms: number) {
+    markAsleep(signal)
+    await clock.sleep(ms, { signal, loop: signal })
+    markProgress(signal)
+  }
+  const context: PollContext = { signal, pause: pause.take, sleep }
   async function run() {
     await pause.take(initialDelayMs)
     while (!signal.aborted) {

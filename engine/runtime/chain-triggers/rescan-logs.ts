@@ -4,6 +4,7 @@ import { blockBefore, finalBlock, requireBlock } from '../../protocol/chain-watc
 import { nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import { createLogSearch, FilterRefused } from '../../protocol/chain-watch/search-logs'
+import { markProgress } from '../async/stuck-loops'
 import { type CachedChainReader, createCachedChainReader } from './cached-chain-reader'
 import { type ChainTriggerDeps, type Step, watchOf } from './deps'
 import { createEventStepper } from './step-past-pruned'
@@ -48,6 +49,7 @@ export function createLogRescanner(deps: ChainTriggerDeps, reader: ChainReader):
     const endOf = ({ cursor, final }: Step) => Math.min(progressByCursor.get(keyOf(cursor))?.upTo ?? 0, final.number)
     let left = first
     while (!signal.aborted) {
+      markProgress(signal)
       left = left.filter((step) => step.place.block.number < endOf(step))
       if (left.length === 0) return
       const stepped = await stepEvents(cachedReader, left).catch((error: unknown) => {

@@ -5,6 +5,7 @@ import { EVENT_RETRY_DAYS, MAX_EVENT_RETRY_AGE_MS } from '../../protocol/chain-w
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import { createLogSearch } from '../../protocol/chain-watch/search-logs'
 import { triggerItem } from '../../protocol/record/lost-work'
+import { markProgress } from '../async/stuck-loops'
 import { skippedRun } from '../runs/new-run'
 import { withRestoreWarning } from '../runs/open-items'
 import { createCachedChainReader } from './cached-chain-reader'
@@ -56,6 +57,7 @@ export async function searchPrunedGaps(
       let block = await requireBlock(reader, gap.first - 1)
       const final = await requireBlock(reader, gap.last)
       while (block.number < gap.last && !signal?.aborted) {
+        markProgress(signal)
         const result = await take({ cursor, watch, final, place: { digest: watch.digest, block, from: block.number + 1, lookedMs: 0 } })
         if (!result || result.step.gap || result.place.block.number <= block.number) break
         for (const found of result.sighted)

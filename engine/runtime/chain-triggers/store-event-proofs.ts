@@ -1,5 +1,6 @@
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import { createLruCache } from '../async/lru-cache'
+import { markProgress } from '../async/stuck-loops'
 import type { ChainTriggerDeps } from './deps'
 
 /** A proof goes into every member’s task, whose size is limited. This is its max length in hex digits. */
@@ -20,6 +21,7 @@ export function createEventProofKeeper({ store, clock, substrateChains, log }: C
     for (const block of await store.reconcileEventProofs(chain)) {
       const { count = 0, retryMs = Number.NEGATIVE_INFINITY } = failures.get(block) ?? {}
       if (signal?.aborted || clock.monotonicMs() < retryMs) continue
+      markProgress(signal)
       const proof = await client.eventProof(block).catch(Fault.from)
       if (!(proof instanceof Fault) && proof.join('').length <= MAX_PROOF_LENGTH) {
         await store.saveEventProof(chain, block, proof)

@@ -6,6 +6,7 @@ import type { Claims } from '../../adapters/prisma/store'
 import type { RunRecord } from '../../interfaces'
 import { quorumOfTerms } from '../../protocol/deploy/terms'
 import { createPause } from '../async/pause'
+import { watchLoop } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { ACTIVE_STATUSES, endRun } from '../runs/finish'
 import { loadVersion } from '../runs/load'
@@ -40,6 +41,8 @@ const REQUEUE_DELAY_MS = 2_000
 export interface RunQueue {
   /** Polls for runs immediately. */
   kick(): void
+  /** Whether this process is working on a run. */
+  hasRuns(): boolean
   /** Stops claiming runs, and resolves when the active ones have finished. */
   stop(): Promise<void>
 }
@@ -51,8 +54,9 @@ export interface RunQueue {
 export function startRunQueue(deps: RuntimeDeps, claims: Claims): RunQueue {
   const { clock } = deps
   const stopping = new AbortController()
-  // Each claimed run may be waiting to retry, and the loop's own pause listens too.
-  setMaxListeners(MAX_CLAIMED_RUNS + 1, stopping.signal)
+  // Each claimed run may be waiting to retry, and the loop's own pause and watch listen too.
+  setMaxListeners(MAX_CLAIMED_RUNS + 2, stopping.signal)
+  watchLoop(clock, stopping.signal, (message) => deps.log(`Polling for runs: ${message}`))
   const activeRuns = new Set<Promise<void>>()
   let usedSlots = 0
   const pause = createPause(clock, stopping.signal)
@@ -158,6 +162,7 @@ export function startRunQueue(deps: RuntimeDeps, claims: Claims): RunQueue {
 
   return {
     kick: pause.end,
+    hasRuns: () => activeRuns.size > 0,
     async stop() {
       stopping.abort()
       await loop

@@ -41,6 +41,7 @@ export async function startDispatcher(deps: RuntimeDeps, openTaskQueue?: OpenTas
 
   return {
     kick: leader.kick,
+    hasRuns: runQueue.hasRuns,
     async problem() {
       const { problem } = queue.status()
       return problem ? describeTemporalProblem(problem) : mismatch()

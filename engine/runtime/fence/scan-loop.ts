@@ -3,6 +3,7 @@ import { generationOf } from '../../protocol/deploy/terms'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import { untilAborted, waitAtMost } from '../async/wait-at-most'
 import type { RuntimeDeps } from '../deps'
 import { loadVersion } from '../runs/load'
@@ -43,6 +44,7 @@ export async function scanCalls(deps: RuntimeDeps, signal?: AbortSignal): Promis
   }
   await mapConcurrent(groups, async (group) => {
     if (!signal?.aborted) await scanGroup(deps, group)
+    markProgress(signal)
   })
 }
 

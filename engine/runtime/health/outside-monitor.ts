@@ -4,6 +4,7 @@ import { describePendingRestore } from '../../protocol/health/restore'
 import type { MonitorStatus } from '../../protocol/health/safeguards'
 import { findStoppedWork } from '../../protocol/health/stopped-work'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { hasStuckLoop } from '../async/stuck-loops'
 import { findDispatcherProblem } from '../dispatch/problems'
 import { assessDeployments, type HealthDeps } from './assess-deployments'
 import { pingMonitor } from './ping-monitor'
@@ -27,6 +28,7 @@ async function findReasonToWithhold(deps: HealthDeps): Promise<string | null> {
   const { store } = deps
   // A restored copy has the original’s URL, and its pings would hide the original’s death.
   if (describePendingRestore(await store.lastRestore())) return 'The restore is not confirmed.'
+  if (hasStuckLoop(deps.clock)) return 'A loop of the engine is stuck. The engine’s log names it.'
   if ((await store.engines()) === 0) return 'No engine is running.'
   const found = (await store.checkHealth()) ?? findDispatcherProblem(await store.dispatchers())
   return found?.problem ?? findStoppedWork([...(await assessDeployments(deps, { isEngineUp: true })).values()], deps.clock.nowMs())

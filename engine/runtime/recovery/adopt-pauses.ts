@@ -7,6 +7,7 @@ import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { isPausing } from '../../protocol/deploy/transfer'
 import { inBatches } from '../async/in-batches'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, loadVersion } from '../runs/load'
 import { askOperators } from './ask-operators'
@@ -60,6 +61,7 @@ export function startPauseAdoption(deps: RuntimeDeps): Pick<PollLoop, 'stop'> {
     const due = [...pending].filter(({ operators }) => operators.filter((one) => online.has(one)).length >= quorumOf(operators.length).q)
     for (const batch of inBatches(due, MAX_CONCURRENT)) {
       if (signal.aborted) break
+      markProgress(signal)
       const report = (error: unknown) => void (signal.aborted || onError(Fault.from(error).message))
       await Promise.all(batch.map((one) => adoptPause(deps, one.id).then((isDone) => isDone && pending?.delete(one), report)))
     }

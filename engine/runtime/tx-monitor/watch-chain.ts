@@ -2,6 +2,7 @@ import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import { blocksIn } from '../../../bricks/kit/chains/block-span'
 import type { BlockRef, Chain } from '../../interfaces'
 import { createPause } from '../async/pause'
+import { watchLoop } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { registerRelayer } from '../relayer/former-relayers'
 import { lowerAddress } from '../relayer/relay'
@@ -40,6 +41,7 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
   const pause = createPause(deps.clock, stopping.signal)
   const { name, local } = chain.settings
   const pollSchedule = pollScheduleOf(chain.settings)
+  watchLoop(deps.clock, stopping.signal, (message) => deps.log(`Watching ${name}: ${message}`))
 
   async function runAsLeader(isLost: () => boolean) {
     const formerRelayers = await registerRelayer(deps, chain)

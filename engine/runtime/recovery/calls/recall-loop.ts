@@ -1,6 +1,7 @@
 import { mapConcurrent } from '../../async/map-concurrent'
 import { type PollLoop, startPollLoop } from '../../async/poll-loop'
 import { nextAttemptMs, type RetrySchedule } from '../../async/retry-schedule'
+import { markProgress } from '../../async/stuck-loops'
 import { untilAborted } from '../../async/wait-at-most'
 import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
@@ -17,10 +18,11 @@ const ADOPTION_RETRIES: RetrySchedule = { firstBackoffMs: INTERVAL_MS, maxBackof
 export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
   await mapConcurrent(await deps.store.dueRecalls(restoredMsOf(deps)), async (due) => {
     if (!signal?.aborted) await recallCalls(deps, due)
+    markProgress(signal)
   })
   // The time is fixed, so that a pass ends even if a slow chain lets the first calls become due again.
   const dueMs = deps.clock.nowMs()
-  for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs)
+  for (let hasMore = true; hasMore && !signal?.aborted; markProgress(signal)) hasMore = await checkRecoveredCalls(deps, dueMs)
   // Paydays come last, because one whose call the nodes have returned needs no second item.
   await checkPaydays(deps, signal)
   await reviewUnpaidPayments(deps)
