@@ -4,7 +4,7 @@ export { isReviveChain, REVIVE_WARNING } from './adapters/evm/revive'
 export { applyProxyToFetch, createHttp } from './adapters/http'
 export { joinDigest } from './adapters/nodes/invitation'
 export { feedStreaksSchema } from './adapters/prisma/column-schemas'
-export { openSharedPool, type Pool } from './adapters/prisma/pool'
+export { openPool, openSharedPool, type Pool } from './adapters/prisma/pool'
 export { loadRunDigest } from './adapters/prisma/queries/observation-digests'
 export {
   loadCoverage,

@@ -1,6 +1,7 @@
 import { PrismaPg } from '@prisma/adapter-pg'
 import { Fault } from '@/bricks/kit'
 import { joiningSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
+import { openPool } from '@/engine/server'
 import { PrismaClient } from '@/prisma/client/client'
 import { sharedPool } from './shared-pool'
 
@@ -27,7 +28,7 @@ export function database(): Database {
     void globalState.phatDatabase?.db.$disconnect()
     const pool = sharedPool(url)
     const db = new PrismaClient({
-      adapter: new PrismaPg(pool ?? { connectionString: url, max: 8, connectionTimeoutMillis: 5_000 }),
+      adapter: new PrismaPg(pool ?? openPool(url, { max: 8, waitMs: 5_000 }), { disposeExternalPool: !pool }),
       // The timeouts are generous, so that on a busy machine a save waits instead of failing. A small shared pool has longer queues.
       transactionOptions: { maxWait: pool ? 30_000 : 10_000, timeout: 20_000 },
     })

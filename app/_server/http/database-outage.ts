@@ -1,7 +1,7 @@
 import { Fault } from '@/bricks/kit'
 
 /** Transient database errors, recognised by SQLSTATE, Prisma error code, system error code or message. */
-const OUTAGES: readonly { code: RegExp; message?: RegExp; problem: string }[] = [
+const OUTAGES: readonly { code: RegExp; message?: RegExp; problem: string; mayHaveCommitted?: true }[] = [
   { code: /^57P03$/, problem: 'The database is not responding: it is starting, shutting down or recovering.' },
   // A standby rejects some statements with general codes, such as 0A000 and 55000.
   { code: /^25006$/, message: /during recovery|recovery is in progress/, problem: 'The database refuses writes: it is read-only.' },
@@ -17,6 +17,7 @@ const OUTAGES: readonly { code: RegExp; message?: RegExp; problem: string }[] = 
     message:
       /ECONNREFUSED|ECONNRESET|ENOTFOUND|EPIPE|DatabaseNotReachable|Can't reach database|Connection terminated|No database answers|is not queryable|Query read timeout|expired transaction/,
     problem: 'The database is not responding.',
+    mayHaveCommitted: true,
   },
 ]
 
@@ -40,8 +41,12 @@ export function databaseOutageOf(error: unknown): Fault | undefined {
   const outage =
     OUTAGES.find(({ code }) => has(['code', 'originalCode'], code)) ?? OUTAGES.find(({ message }) => message && has(['message'], message))
   if (!outage) return undefined
+  // A commit can succeed although its reply is lost.
+  const advice = outage.mayHaveCommitted
+    ? 'Try again shortly. If you were making a change, first check whether it was saved.'
+    : 'Try again shortly.'
   return new Fault('database_down', outage.problem, {
-    remedy: 'Try again shortly. If the error persists, check the log of phat start, or the server that DATABASE_URL names.',
+    remedy: `${advice} If the error persists, check the log of phat start, or the server that DATABASE_URL names.`,
     retry: true,
     cause: error,
   })

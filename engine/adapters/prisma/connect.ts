@@ -1,17 +1,18 @@
-import { Client, type ClientConfig } from 'pg'
+import type { Client } from 'pg'
+import { Connection, type ConnectionConfig } from './connection'
+import { SESSION_TIMEOUT_MS } from './timeouts'
 
-export type ConnectOptions = Pick<ClientConfig, 'query_timeout'>
+export type ConnectOptions = Pick<ConnectionConfig, 'timeoutMs'>
 
 /**
  * Opens one unpooled connection, for work that needs its own session: advisory locks, DDL and LISTEN. If the connection is refused, the
  * error names the host and port.
  */
 export async function connect(databaseUrl: string, options: ConnectOptions = {}): Promise<Client> {
-  const client = new Client({ connectionString: databaseUrl, connectionTimeoutMillis: 10_000, keepAlive: true, ...options })
-  // Without a listener, an error on an idle connection would crash the process. The next query reports the error instead.
-  client.on('error', () => {})
+  const client = new Connection({ connectionString: databaseUrl, ...options })
   try {
     await client.connect()
+    await client.prepare('unpooled')
     return client
   } catch (cause) {
     await client.end().catch(() => {})
@@ -24,16 +25,11 @@ export async function connect(databaseUrl: string, options: ConnectOptions = {})
 }
 
 /**
- * The timeout of a lock-holding session, in both directions: Postgres ends it after this much idle time, and the client abandons a query.
- */
-const SESSION_TIMEOUT_MS = 10_000
-
-/**
  * Opens a session for advisory locks that other processes wait for. The caller must send a query every few seconds as a heartbeat. If its
  * process hangs or its machine disappears, Postgres then releases the locks quickly, without waiting for a TCP timeout.
  */
 export async function connectLockSession(databaseUrl: string, idleTimeoutMs = SESSION_TIMEOUT_MS): Promise<Client> {
-  const client = await connect(databaseUrl, { query_timeout: SESSION_TIMEOUT_MS })
+  const client = await connect(databaseUrl, { timeoutMs: SESSION_TIMEOUT_MS })
   await client.query(`set idle_session_timeout = ${idleTimeoutMs}`)
   return client
 }

@@ -1,8 +1,9 @@
 import type { Client } from 'pg'
 import { connect } from './connect'
-import { isBehindPooler, POOLER_WAIT_MS } from './detect-pooler'
+import { isBehindPooler } from './detect-pooler'
 import { connectOrCreate } from './open-connection'
 import { UnusableDatabaseError } from './schema/check-database'
+import { POOLER_WAIT_MS } from './timeouts'
 
 // `reserved_connections` exists since Postgres 16. A role or database without a limit has -1. `others` counts the sessions that use up a
 // limit and cannot be this installation’s.
@@ -28,17 +29,13 @@ const PROBE_CONCURRENCY = 4
 const UNPROBED = 8
 
 async function readLimits(databaseUrl: string) {
-  const client = await connectOrCreate(databaseUrl, { query_timeout: POOLER_WAIT_MS })
+  const client = await connectOrCreate(databaseUrl, { timeoutMs: POOLER_WAIT_MS })
   try {
     const { rows } = await client.query<{ name: string; max: number; others: number }>(LIMITS_SQL)
     return { client, limits: rows }
   } catch (error) {
     await client.end()
-    if (!(error instanceof Error) || error.message !== 'Query read timeout') throw error
-    throw new UnusableDatabaseError(
-      `The database accepted the login, but did not respond within ${POOLER_WAIT_MS / 1_000} seconds. A pooler does this when all its connections are in use.`,
-      'Stop the pooler’s other clients, or raise its pool size.',
-    )
+    throw error
   }
 }
 
@@ -84,9 +81,7 @@ export async function findShortage(
 
     const count = async () => (isAlone ? probes.length + 1 : Number((await client.query(OWN_SESSIONS_SQL)).rows[0]?.n))
     const probe = async () => {
-      const opened = await connect(databaseUrl, { query_timeout: queuedAfterMs })
-      await opened.query('select').catch((error: unknown) => opened.end().then(() => Promise.reject(error)))
-      probes.push(opened)
+      probes.push(await connect(databaseUrl, { timeoutMs: queuedAfterMs }))
     }
     const target = stated ? Math.min(stated.available, Math.max(stated.available - UNPROBED, min)) : wanted
     for (let available = await count(); available < target; ) {

@@ -35,11 +35,11 @@ describe('a shortage of connections', () => {
         processID: poolSize ? 2 : 1,
         end: async () => void open.delete(client),
         async query(sql: string) {
-          if (isQueued) throw new Error('Query read timeout')
           return { rows: sql.includes('max_connections') ? limits : [{ pid: 1, n: isReusing ? 1 : open.size + busy }] }
         },
       }
-      if (!isQueued) open.add(client)
+      if (isQueued) throw new Error('Query read timeout')
+      open.add(client)
       return client
     })
     return open
@@ -130,12 +130,11 @@ describe('a session', () => {
     expect([onEnded.mock.calls.length, connect.mock.calls.length]).toEqual([2, 2])
   })
 
-  test('without locks sends no heartbeat, and ends with its last user', async () => {
+  test('without locks ends with its last user', async () => {
     const { session, client } = openSession(false)
     const [first, second] = [await session.join(), await session.join()]
-    await vi.advanceTimersByTimeAsync(10_000)
     await first.leave()
-    expect([client.query.mock.calls, client.end.mock.calls]).toEqual([[], []])
+    expect(client.end).not.toHaveBeenCalled()
     await second.leave()
     expect(client.end).toHaveBeenCalledOnce()
   })

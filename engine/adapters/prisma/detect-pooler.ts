@@ -1,9 +1,7 @@
 import type { Client } from 'pg'
 import { connectOrExplain } from './open-connection'
 import { UnusableDatabaseError } from './schema/check-database'
-
-/** How long a check at startup waits for a pooler to have a free connection. */
-export const POOLER_WAIT_MS = 30_000
+import { POOLER_WAIT_MS } from './timeouts'
 
 const backendPidOf = async (client: Client): Promise<unknown> => (await client.query('select pg_backend_pid() as pid')).rows[0]?.pid
 
@@ -18,7 +16,7 @@ export const isBehindPooler = async (client: Client): Promise<boolean> => Reflec
 export async function checkSessionMode(databaseUrl: string, variable = 'DATABASE_URL'): Promise<void> {
   const clients: Client[] = []
   try {
-    while (clients.length < 2) clients.push(await connectOrExplain(databaseUrl, variable, { query_timeout: POOLER_WAIT_MS }))
+    while (clients.length < 2) clients.push(await connectOrExplain(databaseUrl, variable, { timeoutMs: POOLER_WAIT_MS }))
     const pids: unknown[] = []
     for (const client of clients.flatMap((one) => [one, one])) pids.push(await backendPidOf(client))
     const [first, firstAgain, second, secondAgain] = pids

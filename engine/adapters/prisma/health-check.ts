@@ -29,7 +29,7 @@ const CAPPED_REMEDY = 'If the server is up, it may have no free connection, or P
  * database.
  */
 export function openHealthCheck(databaseUrl: string, shared?: Pool): HealthCheck {
-  const { pool, close } = sharedOrOwnPool(shared, { connectionString: databaseUrl, max: 1, connectionTimeoutMillis: TIMEOUT_MS })
+  const { pool, close } = sharedOrOwnPool(shared, databaseUrl, { max: 1, waitMs: TIMEOUT_MS })
   let cached: { untilMs: number; answer: Promise<DatabaseProblem | undefined> } | undefined
 
   async function probe(): Promise<DatabaseProblem | undefined> {

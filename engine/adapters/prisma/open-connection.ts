@@ -1,6 +1,8 @@
 import { type Client, escapeIdentifier } from 'pg'
 import { type ConnectOptions, connect } from './connect'
+import { isQueryTimeout } from './connection'
 import { UnusableDatabaseError } from './schema/check-database'
+import { POOLER_WAIT_MS } from './timeouts'
 
 const DATABASE_MISSING = '3D000'
 const INSUFFICIENT_PRIVILEGE = '42501'
@@ -31,6 +33,11 @@ function explainConnectError(error: unknown, databaseUrl: string, variable: stri
     )
   if (error instanceof Error && codeOf(error.cause) === 'ECONNREFUSED')
     return new UnusableDatabaseError(`No database responds at ${at}.`, `Start it, or correct ${variable}.`)
+  if (isQueryTimeout(error))
+    return new UnusableDatabaseError(
+      `The database accepted the login, but did not respond within ${POOLER_WAIT_MS / 1_000} seconds. A pooler does this when all its connections are in use.`,
+      'Stop the pooler’s other clients, or raise its pool size.',
+    )
   const detail = error instanceof Error ? error.message : String(error)
   if (UNTRUSTED_CERTIFICATE.test(codeOf(error)))
     return new UnusableDatabaseError(

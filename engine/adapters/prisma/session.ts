@@ -1,8 +1,8 @@
 import type { Client, QueryResult } from 'pg'
 import { connect, connectLockSession } from './connect'
+import { SESSION_TIMEOUT_MS } from './timeouts'
 
 const HEARTBEAT_MS = 5_000
-const QUERY_TIMEOUT_MS = 10_000
 
 /** One user’s hold on a session’s connection. */
 export interface SessionLease {
@@ -31,8 +31,9 @@ interface Connection {
 }
 
 /**
- * Creates a session. One that `holdsLocks` sends a heartbeat, without which Postgres would end it. It also stays open for a few seconds
- * after its last user, because a process that does not get a lock soon tries again.
+ * Creates a session. It sends a heartbeat, because a connection that only listens would never notice that it is dead. Postgres ends one
+ * that `holdsLocks` when the heartbeat stops. That kind also stays open for a few seconds after its last user, because a process that does
+ * not get a lock soon tries again.
  */
 export function createSession(databaseUrl: string, { holdsLocks }: { holdsLocks: boolean }): Session {
   let current: Connection | undefined
@@ -53,11 +54,11 @@ export function createSession(databaseUrl: string, { holdsLocks }: { holdsLocks:
   }
 
   async function open(): Promise<Connection> {
-    const client = await (holdsLocks ? connectLockSession(databaseUrl) : connect(databaseUrl, { query_timeout: QUERY_TIMEOUT_MS }))
+    const client = await (holdsLocks ? connectLockSession(databaseUrl) : connect(databaseUrl, { timeoutMs: SESSION_TIMEOUT_MS }))
     const connection: Connection = { client, users: new Set(), leftMs: performance.now(), lastQuery: Promise.resolve() }
     const isUnused = () => connection.users.size === 0 && performance.now() - connection.leftMs >= HEARTBEAT_MS
     const beat = () => void (isUnused() ? end(connection) : query(connection, 'select 1').catch(() => {}))
-    const heartbeat = holdsLocks ? setInterval(beat, HEARTBEAT_MS).unref() : undefined
+    const heartbeat = setInterval(beat, HEARTBEAT_MS).unref()
     client.once('end', () => {
       clearInterval(heartbeat)
       void end(connection)

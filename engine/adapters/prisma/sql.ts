@@ -15,22 +15,15 @@ export const bigints = {
     oid === types.builtins.INT8 ? BigInt : types.getTypeParser(oid, format)) as typeof types.getTypeParser,
 }
 
-const QUERY_TIMEOUT_MS = 30_000
-
-/**
- * Opens a small pool of long-lived connections, because a new connection has to plan every statement and compile every function again. A
- * connection that stops responding, for example because a firewall dropped it, is discarded after the query timeout.
- */
+/** Opens a small pool of long-lived connections, because a new connection has to plan every statement and compile every function again. */
 export function openSql(databaseUrl: string, connections: number, shared?: Pool): Sql {
-  const config = { connectionString: databaseUrl, max: connections, idleTimeoutMillis: 300_000, keepAlive: true }
-  const { pool, close } = sharedOrOwnPool(shared, config)
+  const { pool, close } = sharedOrOwnPool(shared, databaseUrl, { max: connections, idleMs: 300_000 })
   return {
     async ask<Row extends object>(name: string, text: string, values: readonly unknown[]) {
       const tx = sharedTransaction()
       if (tx) return tx.$queryRawUnsafe<Row[]>(text, ...values)
       try {
-        const query = { name, text, values: [...values], types: bigints, query_timeout: QUERY_TIMEOUT_MS }
-        return (await pool.query<Row>(query)).rows
+        return (await pool.query<Row>({ name, text, values: [...values], types: bigints })).rows
       } catch (error) {
         throw wasRefused(error) ? refusedFault(error) : databaseDownFault(error)
       }

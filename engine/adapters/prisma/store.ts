@@ -6,7 +6,7 @@ import { hex } from './column-schemas'
 import { type DatabaseProblem, openHealthCheck } from './health-check'
 import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
-import type { Pool } from './pool'
+import { type Pool, sharedOrOwnPool } from './pool'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
 import { createFenceStore, type FenceStore } from './recovery/fence-store'
 import { createPaydayStore, type PaydayStore } from './recovery/payday-store'
@@ -183,7 +183,8 @@ export interface StoreOptions {
 
 /** Implements `Store` in Postgres, from the parts in `stores/`. `joinEngines` claims runs, and `createRetentionStore` prunes them. */
 export function createStore(databaseUrl: string, { connections = 10, pool, listens = true }: StoreOptions = {}): Store {
-  const db = openDatabase(databaseUrl, pool ?? connections)
+  const main = sharedOrOwnPool(pool, databaseUrl, { max: connections })
+  const db = openDatabase(databaseUrl, main.pool)
   const sql = openSql(databaseUrl, Math.min(connections, 4), pool)
   const healthCheck = openHealthCheck(databaseUrl, pool)
   const monitor = openMonitorStore(databaseUrl, pool)
@@ -205,7 +206,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createScanStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db, sql),
-    ...createRetentionStore(db),
+    ...createRetentionStore(db, main.pool),
     ...createAlertStore(db),
     ...createOpenItemStore(db),
     ...createPayListStore(db),
@@ -263,7 +264,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     },
     checkHealth: healthCheck.find,
     async close() {
-      closing ??= Promise.all([db.$disconnect(), sql.close(), healthCheck.close(), lockSession.close(), monitor.close()])
+      closing ??= Promise.all([db.$disconnect().then(main.close), sql.close(), healthCheck.close(), lockSession.close(), monitor.close()])
       await closing
     },
   }

@@ -48,7 +48,8 @@ export const installationCodes: CodeGroup = {
       title: 'The database is unavailable',
       cause:
         'The database is not configured, or cannot take queries. For example, it is down, still starting or recovering, read-only, or out of connections.',
-      remedy: 'Check the log of phat start, or the server in DATABASE_URL. No data was lost.',
+      remedy:
+        'Check the log of phat start, or the server in DATABASE_URL. A change whose connection was lost may have been saved, so check before you repeat it.',
     },
     engine_down: {
       title: 'The engine is down or not set up',

@@ -6,6 +6,7 @@ import { type Query, queryOn } from '../safeguards/query'
 import { appliedNames, checkDatabase, UnusableDatabaseError } from '../schema/check-database'
 import { CREATE_HISTORY_TABLE_SQL, MIGRATION_LOCK, type Migration, runMigration } from '../schema/migrate'
 import { columnList, listRelations, prepareForCopy } from '../schema/tables'
+import { BACKUP_TIMEOUT_MS } from '../timeouts'
 import type { Layout } from './snapshot'
 
 /** A restore in progress. It runs in one transaction, so the database is unchanged unless `commit` is called. */
@@ -36,7 +37,7 @@ const TOGGLE_CONSTRAINTS_SQL = `select format('alter table %s drop constraint %I
  * @throws {UnusableDatabaseError}
  */
 export async function beginRestore(databaseUrl: string, layout: Layout, migrations: readonly Migration[]): Promise<RestoreSession> {
-  const client = await connectOrCreate(databaseUrl)
+  const client = await connectOrCreate(databaseUrl, { timeoutMs: BACKUP_TIMEOUT_MS })
   try {
     await prepareForCopy(client)
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])

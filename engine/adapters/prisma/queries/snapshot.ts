@@ -4,6 +4,7 @@ import { appliedNames, UnusableDatabaseError } from '../schema/check-database'
 import { MIGRATION_LOCK, readMigrations } from '../schema/migrate'
 import { createdNames } from '../schema/migration-objects'
 import { columnList, listRelations, prepareForCopy, type Relation } from '../schema/tables'
+import { BACKUP_TIMEOUT_MS } from '../timeouts'
 import { readFacts, type SnapshotFacts } from './snapshot-facts'
 
 /**
@@ -30,7 +31,7 @@ export interface Snapshot {
 
 /** Opens a snapshot in a repeatable-read transaction. @throws {UnusableDatabaseError} */
 export async function openSnapshot(databaseUrl: string, migrationsDir: string): Promise<Snapshot> {
-  const client = await connectOrExplain(databaseUrl)
+  const client = await connectOrExplain(databaseUrl, 'DATABASE_URL', { timeoutMs: BACKUP_TIMEOUT_MS })
   try {
     await prepareForCopy(client)
     // Block migrations between listing the tables and locking them. After that, only a migration that alters these tables has to wait.

@@ -14,13 +14,13 @@ const OCCUPANTS_SQL = `select (select min(id) from instance) as instance, count(
 
 /** Reads the `DatabaseOccupancy` over a temporary connection, for callers that have no `Store`. */
 export async function readDatabaseOccupancy(databaseUrl: string): Promise<DatabaseOccupancy> {
-  const client = await connect(databaseUrl, { query_timeout: 30_000 })
+  const client = await connect(databaseUrl, { timeoutMs: 30_000 })
   const { rows } = await client.query<DatabaseOccupancy>(OCCUPANTS_SQL, [ENGINE_LOCK]).finally(() => client.end())
   return rows[0] ?? { instance: null, engines: 0 }
 }
 
 /** Whether any team member has an account. The database must be fully migrated. */
 export async function hasMembers(databaseUrl: string): Promise<boolean> {
-  const client = await connect(databaseUrl, { query_timeout: 30_000 })
+  const client = await connect(databaseUrl, { timeoutMs: 30_000 })
   return (await client.query('select from member limit 1').finally(() => client.end())).rowCount === 1
 }

@@ -81,7 +81,7 @@ test('a failing migration leaves nothing of itself, and goes through once mended
 
 test('a migration cut off half-way leaves nothing of itself, says to start again, and goes through then', async () => {
   await write('3_long', 'create table half (id int);\nselect pg_terminate_backend(pg_backend_pid());\n')
-  await expect(applyMigrations(url, { migrationsDir })).rejects.toThrow(/3_long failed and was rolled back: .*\. Start again/)
+  await expect(applyMigrations(url, { migrationsDir })).rejects.toThrow(/3_long was interrupted: .*\. Start again/)
   await write('3_long', 'create table half (id int);\n')
   expect(await applyMigrations(url, { migrationsDir })).toEqual(['3_long'])
 })

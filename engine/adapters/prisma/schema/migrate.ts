@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Client } from 'pg'
 import { connectOrCreate } from '../open-connection'
+import { MIGRATION_TIMEOUT_MS } from '../timeouts'
 import { checkDatabase, UnusableDatabaseError } from './check-database'
 
 // The advisory lock that Prisma’s schema engine uses, so that the Prisma CLI and this migration runner exclude each other.
@@ -108,7 +109,9 @@ async function apply(client: Client, { name, sql }: Migration) {
     const reason = cause instanceof Error ? cause.message : String(cause)
     const remedy =
       isDisconnected || isTransient(cause) ? 'Start again to retry it. Nothing was lost.' : `Fix prisma/migrations/${name}/migration.sql.`
-    throw new Error(`Migration ${name} failed and was rolled back: ${reason}. ${remedy}`, { cause })
+    // Without a connection, it is unknown whether the commit arrived. The next start reads that from the history.
+    const outcome = isDisconnected ? 'was interrupted' : 'failed and was rolled back'
+    throw new Error(`Migration ${name} ${outcome}: ${reason}. ${remedy}`, { cause })
   }
 }
 
@@ -130,10 +133,8 @@ interface MigrateOptions {
  */
 export async function applyMigrations(databaseUrl: string, { migrationsDir, isJournal, beforeApply }: MigrateOptions): Promise<string[]> {
   const migrations = (await readMigrations(migrationsDir)).filter(({ sql }) => !(isJournal && sql.startsWith(INSTALLATION_ONLY)))
-  const client = await connectOrCreate(databaseUrl)
+  const client = await connectOrCreate(databaseUrl, { timeoutMs: MIGRATION_TIMEOUT_MS })
   try {
-    // Makes Postgres abort a migration whose client has died, so that it does not block the next start. Not every platform supports this.
-    await client.query('set client_connection_check_interval = 1000').catch(() => {})
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
     await checkDatabase(client, migrations)
     await client.query(CREATE_HISTORY_TABLE_SQL)

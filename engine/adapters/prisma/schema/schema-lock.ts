@@ -13,10 +13,7 @@ const SCHEMA_LOCK = 5_108_130
 const STOP_CHANNEL = 'phat_migration'
 const RETRY_MS = 1_000
 const LOCK_NOT_AVAILABLE = '55P03'
-
-// The session sends no heartbeat. TCP keepalives make Postgres release the lock within a minute if its machine disappears.
-const SESSION_SETTINGS = `set idle_session_timeout = 0;
-  set tcp_keepalives_idle = 30; set tcp_keepalives_interval = 10; set tcp_keepalives_count = 3`
+const HEARTBEAT_MS = 15_000
 
 /** Why the lock cannot be held now: a migration is running or about to run, or the database lacks migrations of this version. */
 export type SchemaWait = 'migrating' | 'outdated'
@@ -47,14 +44,20 @@ export async function holdSchemaLock(
   }
 
   async function tryLock(client: Client): Promise<SchemaWait | undefined> {
-    await client.query(SESSION_SETTINGS)
+    // A process that hangs must keep the lock. If its machine disappears, TCP keepalives make Postgres release it within a minute.
+    await client.query('set idle_session_timeout = 0')
     // Postgres also refuses a shared lock while an exclusive request is queued, so a restarted process cannot delay a migration.
     const { rows } = await client.query<{ held: boolean }>('select pg_try_advisory_lock_shared($1::bigint) as held', [SCHEMA_LOCK])
     if (!rows[0]?.held) return 'migrating'
     if ((await findPendingMigrations(client, migrations)).length > 0) return 'outdated'
     client.on('notification', stop)
     await client.query(`listen ${STOP_CHANNEL}`)
-    client.once('end', () => void reacquire())
+    // The heartbeat finds a dead connection, whose lock a promoted standby does not have.
+    const heartbeat = setInterval(() => client.query('select').catch(() => client.end()), HEARTBEAT_MS).unref()
+    client.once('end', () => {
+      clearInterval(heartbeat)
+      void reacquire()
+    })
     session = client
     return undefined
   }

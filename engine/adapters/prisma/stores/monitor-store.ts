@@ -86,8 +86,7 @@ const EVENT_TIMINGS_SQL = `select run_id as run, type, at_ms::float8 as "atMs", 
  * the other pools are exhausted.
  */
 export function openMonitorStore(databaseUrl: string, shared?: Pool): MonitorStore & { close(): Promise<void> } {
-  const config = { connectionString: databaseUrl, max: 2, connectionTimeoutMillis: TIMEOUT_MS, idleTimeoutMillis: 90_000 }
-  const { pool, close } = sharedOrOwnPool(shared, config)
+  const { pool, close } = sharedOrOwnPool(shared, databaseUrl, { max: 2, waitMs: TIMEOUT_MS, idleMs: 90_000 })
   const query = <Row extends object>(text: string, ...values: unknown[]) => queryWithin<Row>(pool, TIMEOUT_MS, { text, values })
   return {
     answers: () =>

@@ -2,12 +2,14 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { Fault } from '../../../../bricks/kit'
 import type { RetentionRule, StorageFigures } from '../../../interfaces'
-import type { Database, Transaction } from '../client'
+import { type Database, Prisma, type Transaction } from '../client'
+import { executeWithin, type Pool } from '../pool'
 import { deleteRuns } from '../retention/delete-runs'
 import { packRuns } from '../retention/pack-runs'
 import { isKeptEvent, isNeeded, isPrunable } from '../retention/prunable-runs'
 import { storageFigures } from '../retention/storage-figures'
 import { unknownRun } from '../retention/unknown-run'
+import { PRUNE_TIMEOUT_MS } from '../timeouts'
 import { withUsageBytesAdjusted } from './usage-store'
 
 /** Stores the retention policy, and packs, prunes and deletes old runs. */
@@ -61,7 +63,8 @@ const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
 
 /** Implements `RetentionStore` in Postgres: this is where old runs are pruned. `isPrunable` defines which runs qualify. */
-export function createRetentionStore(db: Database): RetentionStore {
+export function createRetentionStore(db: Database, pool: Pool): RetentionStore {
+  const prune = (text: TemplateStringsArray, ...values: unknown[]) => executeWithin(pool, PRUNE_TIMEOUT_MS, Prisma.sql(text, ...values))
   return {
     async retention() {
       const row = await db.instance.findFirst({ select: { keepDays: true, keepRuns: true, deleteAfterDays: true } })
@@ -81,17 +84,17 @@ export function createRetentionStore(db: Database): RetentionStore {
         if (ids.length > 0) await withUsageBytesAdjusted(tx, ids, () => pruneDetails(tx, ids, nowMs))
         return ids.length
       }),
-    pruneJournalObservations: (beforeMs, limit) => db.$executeRaw`update workers.observation set said = null where (run, worker) in (
+    pruneJournalObservations: (beforeMs, limit) => prune`update workers.observation set said = null where (run, worker) in (
         select w.run, w.worker from workers.observation w where w.said is not null and w.created_ms < ${beforeMs}
           and not exists (select from run r where r.id = w.run and r.ended_ms is null)
         order by w.created_ms limit ${limit} for update skip locked)`,
-    pruneJournalSignatures: (beforeMs, limit) => db.$executeRaw`delete from workers.attestation where (run, worker, slot) in (
+    pruneJournalSignatures: (beforeMs, limit) => prune`delete from workers.attestation where (run, worker, slot) in (
         select run, worker, slot from workers.attestation where created_ms < ${beforeMs} order by created_ms limit ${limit} for update skip locked)`,
-    pruneStateMarks: (beforeMs, limit) => db.$executeRaw`delete from workers.state_mark where (deployment, holder, seq) in (
+    pruneStateMarks: (beforeMs, limit) => prune`delete from workers.state_mark where (deployment, holder, seq) in (
         select deployment, holder, seq from workers.state_mark m where created_ms < ${beforeMs}
           and exists (select from workers.state_mark newer where newer.deployment = m.deployment and newer.holder = m.holder and newer.seq > m.seq)
         order by created_ms limit ${limit} for update skip locked)`,
-    pruneRecoveryRecords: (proposals, limit) => db.$executeRaw`delete from workers.recovery_record where ctid in (
+    pruneRecoveryRecords: (proposals, limit) => prune`delete from workers.recovery_record where ctid in (
         select id from (
           select ctid as id, worker, deployment, kind, major, minor, row_number() over (
             partition by worker, deployment, kind, case when kind = 'account' then name end order by major desc, minor desc, created_ms desc
@@ -103,7 +106,7 @@ export function createRetentionStore(db: Database): RetentionStore {
             where (p.worker, p.kind, p.deployment) = (r.worker, 'proposal', r.deployment) and p.major <= r.major)
           else place > 1 end
         limit ${limit})`,
-    pruneKeptCalls: (calls, limit) => db.$executeRaw`delete from workers.recovery_record where ctid = any(array(
+    pruneKeptCalls: (calls, limit) => prune`delete from workers.recovery_record where ctid = any(array(
         select old.id from workers.recovery_record log, unnest(array['call', 'stateWriter']) as kinds(kind), lateral (
           select ctid as id from workers.recovery_record r where (r.worker, r.kind, r.deployment) = (log.worker, kinds.kind, log.deployment)
           order by major desc, minor desc offset ${calls}) old
@@ -117,7 +120,10 @@ export function createRetentionStore(db: Database): RetentionStore {
   }
 }
 
-/** Runs one batch in a transaction. Does nothing and returns 0 while another process is packing, pruning or deleting runs. */
+/**
+ * Runs one batch in a transaction. Does nothing and returns 0 while another process is packing, pruning or deleting runs. The batch locks
+ * rows that runs may wait for, so it keeps the ordinary timeout of a transaction.
+ */
 const withRetentionLock = (db: Database, batch: (tx: Transaction) => Promise<number>): Promise<number> =>
   db.$transaction(async (tx) => {
     // Compiling these statements would take longer than running them, and a table’s statistics may still call it empty.

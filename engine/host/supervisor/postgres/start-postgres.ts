@@ -45,11 +45,12 @@ interface PostgresOptions {
 
 const MAX_LOG_BYTES = 5_000_000
 const START_TIMEOUT_MS = 30_000
+const QUERY_TIMEOUT_MS = 150_000
 const INVALID_PASSWORD = '28P01'
 
 async function query(url: string, sql: string, values?: unknown[]): Promise<Record<string, unknown>[]> {
   // A server that is not ready refuses at once. One that is ready can take seconds to fork and authenticate on an overloaded machine.
-  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: START_TIMEOUT_MS })
+  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: START_TIMEOUT_MS, query_timeout: QUERY_TIMEOUT_MS })
   client.on('error', () => {})
   try {
     await client.connect()

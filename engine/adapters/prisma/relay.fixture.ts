@@ -1,0 +1,46 @@
+import { once } from 'node:events'
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+
+/**
+ * How a relay's open connections go silent. After a `lost machine`, the server's processes are gone. After a `firewall`, both ends stay
+ * open. With `lost replies`, queries still reach the server.
+ */
+export type Cut = 'lost machine' | 'firewall' | 'lost replies'
+
+/** Starts a TCP relay in front of Postgres. A silent connection is never closed, not even when its client ends it. */
+export async function startRelay(databaseUrl: string) {
+  const url = new URL(databaseUrl)
+  const target = { host: url.hostname, port: Number(url.port) }
+  const sockets = new Set<Socket>()
+  let pairs: { client: Socket; server: Socket }[] = []
+  let isReachable = true
+  const relay = createServer({ allowHalfOpen: true }, (client) => {
+    sockets.add(client.on('error', () => {}))
+    if (!isReachable) return
+    const server = connect(target).on('error', () => client.destroy())
+    sockets.add(server)
+    pairs.push({ client, server })
+    client.pipe(server).pipe(client)
+  })
+  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  url.host = `127.0.0.1:${(relay.address() as AddressInfo).port}`
+  return {
+    url: url.toString(),
+    cut(kind: Cut) {
+      for (const { client, server } of pairs) {
+        server.unpipe().resume()
+        if (kind !== 'lost replies') client.unpipe().resume()
+        if (kind === 'lost machine') server.destroy()
+      }
+      pairs = []
+    },
+    /** While the relay is not reachable, new connections get no answer either. */
+    setReachable(value: boolean) {
+      isReachable = value
+    },
+    close() {
+      relay.close()
+      for (const socket of sockets) socket.destroy()
+    },
+  }
+}
