@@ -114,6 +114,7 @@ export { type Consumer, consumerSchema } from './protocol/health/consumers/consu
 export { describeMove, describeStop, listConsumerNotes } from './protocol/health/consumers/effects'
 export { CONSUMER_KINDS, CONSUMERS } from './protocol/health/consumers/table'
 export { describeRecoverability } from './protocol/health/describe-recoverability'
+export { describeFailover, type Failover, failoverSchema } from './protocol/health/failover'
 export { CAUSE_NAMES, CAUSES, type Cause, isCause, isOutage, LEVELS, type Level } from './protocol/health/findings/causes'
 export { fixSchema, publicSubjectOf } from './protocol/health/findings/finding'
 export { closedGapsOf, writeGapsOf } from './protocol/health/gaps/write-gap'

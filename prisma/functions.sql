@@ -665,6 +665,25 @@ BEGIN
   RETURN 'created';
 END $function$;
 
+-- Defined in 20270105120540_failovers
+CREATE OR REPLACE FUNCTION public.current_timeline()
+ RETURNS jsonb
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  system_id TEXT;
+BEGIN
+  BEGIN
+    SELECT system_identifier::TEXT INTO system_id FROM pg_control_system();
+  EXCEPTION WHEN OTHERS THEN
+    system_id := NULL;
+  END;
+  RETURN jsonb_build_object('system', system_id, 'id', left(pg_walfile_name(pg_current_wal_lsn()), 8));
+EXCEPTION WHEN OTHERS THEN
+  RETURN NULL;
+END
+$function$;
+
 -- Defined in 20261227010000_indexed_claims
 CREATE OR REPLACE FUNCTION public.dequeue_deployment(target text, now_ms bigint, absurd_ms bigint, recheck_ms bigint)
  RETURNS void

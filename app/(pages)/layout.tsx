@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { RestoreBanner } from '../_features/health/restore-banner'
+import { ReviewBanners } from '../_features/health/review-banners'
 import { NetworkNav } from '../_ui/layout/network-nav'
 import { MAIN_ID } from '../_ui/layout/skip-link'
 import { TopBar } from '../_ui/layout/top-bar'
@@ -10,7 +10,7 @@ export default function PagesLayout({ children }: { children: ReactNode }) {
       <TopBar />
       <NetworkNav />
       <main id={MAIN_ID} tabIndex={-1} className="flex flex-1 flex-col outline-none">
-        <RestoreBanner />
+        <ReviewBanners />
         {children}
       </main>
     </div>

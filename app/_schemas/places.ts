@@ -140,6 +140,8 @@ export const healthSchema = z.object({
   dispatcher: componentHealth.optional(),
   /** Present, and `down`, from a restore until an admin confirms it. */
   restore: componentHealth.optional(),
+  /** Present, and `down`, from a failover of the database until an admin dismisses it. It does not affect `state`. */
+  failover: componentHealth.optional(),
   chains: z.array(componentHealth.extend({ id: evmChainId, name: z.string() })),
   /** Absent if no Substrate chain is writable or stalled. */
   substrateChains: z.array(componentHealth.extend({ id: substrateChainId, name: z.string() })).optional(),

@@ -53,6 +53,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   },
   backup: { summary: 'Back up the database, keys and local chain to one encrypted file', load: () => import('./commands/backup') },
   restore: { summary: 'Restore a backup or an engine pack into an empty data folder', load: () => import('./commands/restore') },
+  failovers: { summary: 'List or dismiss the failovers of the database', load: () => import('./commands/failovers') },
 }
 
 /** The sections of the help, with the most common commands first. */
@@ -66,6 +67,7 @@ export const GROUPS: Record<string, string[]> = {
     'admin',
     'backup',
     'restore',
+    'failovers',
     'funds',
     'operators',
     'setup',
@@ -90,6 +92,7 @@ const INSTALLATION_COMMANDS = [
   'migrate',
   'pack-engine',
   'backup',
+  'failovers',
 ]
 
 function usage(): string {

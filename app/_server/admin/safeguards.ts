@@ -1,7 +1,7 @@
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 
-/** Returns the last backup’s time, the monitor’s state and the restore that waits for an admin. */
+/** Returns the last backup’s time, the monitor’s state, and the restore and the failovers that wait for an admin. */
 export const getSafeguards = (): Reply<'getSafeguards'> => installation().viewSafeguards()
 
 /** @throws {Fault} `monitor_refused`. */
@@ -12,3 +12,7 @@ export const deleteMonitor = (): Reply<'deleteMonitor'> => installation().delete
 
 /** Confirms the last restore. Repeating it changes nothing. */
 export const confirmRestore = (): Reply<'confirmRestore'> => installation().confirmRestore().then(getSafeguards)
+
+/** Dismisses the failovers that the admin has seen. Repeating it changes nothing. */
+export const dismissFailovers = ({ body }: Call<'dismissFailovers'>): Reply<'dismissFailovers'> =>
+  installation().dismissFailovers(body.noticedUntilMs).then(getSafeguards)

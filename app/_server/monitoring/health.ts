@@ -25,6 +25,8 @@ export async function getHealth(): Promise<Health> {
         : down('The database is not responding.', 'Check the log of phat start, or the server that DATABASE_URL names.')
     // An unconfirmed restore leaves `state` alone, because scripts that restore and start wait for `up`.
     const restore = report.restore && down(report.restore.problem, report.restore.remedy)
+    // So does a failover, after which everything works.
+    const failover = report.failover && down(report.failover.problem, report.failover.remedy)
     const engine = restore && report.restore?.isHeld ? restore : engineOf(report)
     const dispatcher = report.dispatcher && dispatcherOf(report.dispatcher.problem)
     const disk = diskOf(diskSpace)
@@ -40,6 +42,7 @@ export async function getHealth(): Promise<Health> {
       engine: { ...engine, lastSeenMs: null },
       ...(dispatcher ? { dispatcher } : {}),
       ...(restore ? { restore } : {}),
+      ...(failover ? { failover } : {}),
       chains,
       ...(substrateChains.length > 0 ? { substrateChains } : {}),
       disk,

@@ -159,6 +159,7 @@ export const FAULTS: Record<Cause, FaultFacts> = {
   sources_apart: checked('sources_apart'),
   rate_above_limit: checked('rate_above_limit'),
   events_skipped: checked('events_skipped'),
+  database_failover: (noticedMs) => ({ failovers: [{ intactUntilMs: noticedMs - MINUTE, noticedMs }] }),
   check_failed: checked('check_failed', chain),
   run_failed: (_, nowMs) => failedRuns(1, nowMs),
   restore_unreviewed: (restoredMs) => ({ restore: { state: 'unconfirmed', backupMs: 0, restoredMs } }),

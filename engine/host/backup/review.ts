@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
+import { auditFromShell } from '../../adapters/prisma/safeguards/audit-from-shell'
 import { keepLaterStops, type ReplacedRows, readLastChangeMs, readReplacedRows } from '../../adapters/prisma/safeguards/later-stops'
 import { type Query, withQuery } from '../../adapters/prisma/safeguards/query'
 import { confirmRestore, hasTable, listRestoreReview, readRestore } from '../../adapters/prisma/safeguards/restore-review'
@@ -68,12 +69,7 @@ export async function confirmFromShell(query: Query): Promise<string[]> {
   if (!record || record.state === 'confirmed') return ['No restore waits for a confirmation.']
   await query('begin')
   await confirmRestore(query)
-  if (await hasTable(query, 'audit_entry'))
-    await query(
-      `insert into audit_entry (id, at_ms, who, via, action, title, name, detail)
-        values (left(md5(random()::text), 20), $1, 'The command line', '', 'confirmRestore', 'Confirm the restore', '', '')`,
-      [Date.now()],
-    )
+  if (await hasTable(query, 'audit_entry')) await auditFromShell(query, 'confirmRestore', 'Confirm the restore')
   await query('commit')
   return ['The restore is confirmed.', ...(await listSections(query))]
 }

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import type { DeploymentStatus } from '../record/statuses'
 import type { FeedStreak, Streak } from './failing-feeds'
+import type { Failover } from './failover'
 import type { Problem } from './findings/finding'
 import type { HeldAt } from './held-values'
 import type { IdleRun, PlannedWrite } from './idle-writes'
@@ -120,6 +121,8 @@ export interface HealthFacts extends ActivityFacts {
   /** Whether the installation is a restored copy on hold. */
   isOnHold?: boolean
   restore?: RestoreRecord | null
+  /** The undismissed failovers of the database that were noticed after the deployment was created. */
+  failovers?: readonly Failover[]
   details?: HealthDetails | undefined
   /** The chain of its trigger, the chains that its runs read, and the stalls of all chains that it uses. */
   watchedChain?: string | undefined

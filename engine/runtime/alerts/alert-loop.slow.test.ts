@@ -441,6 +441,25 @@ test('an engine outage is one incident and counts as downtime, but a clock step,
   expect(await outagesAfter(5 * MINUTE, engine()), 'a pause').toEqual([])
 })
 
+test('each failover sends one alert, before and after a dismissal, except for a deployment that was created later', async () => {
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query('delete from notice')
+  await store.saveInstance({ id: 'here', rosterSeed: '0x00', rosterSize: 1 }, 0)
+  async function titlesAfter(change: Promise<unknown>) {
+    await change
+    await look()
+    await look()
+    return told.splice(0).map(({ message }) => message.split(':')[0])
+  }
+  const failOver = (noticedMs = nowMs) =>
+    client.query('update instance set failovers = failovers || $1::jsonb', [{ intactUntilMs: noticedMs - MINUTE, noticedMs }])
+  expect(await titlesAfter(failOver(nowMs - 1))).toEqual([])
+  expect(await titlesAfter(failOver())).toEqual(['Alert'])
+  expect(await titlesAfter(failOver())).toEqual(['Alert'])
+  expect(await titlesAfter(store.dismissFailovers(nowMs))).toEqual(['Recovered', 'Recovered'])
+  expect(await titlesAfter(failOver())).toEqual(['Alert'])
+})
+
 /** The deployment follows a chain, and what an engine writes down of that. */
 async function followChain() {
   await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })

@@ -23,6 +23,7 @@ test.each([
   const none = async () => []
   const store = {
     nodeLags: none,
+    failovers: none,
     gasBudgets: none,
     committeePresence: none,
     bundleText: async () => '',

@@ -90,7 +90,7 @@ export async function assessDeployments(
   )
   const committees = await store.committeePresence(running.map(({ id }) => id))
   const operators = new Map(committees.map(({ id, members }) => [id, members]))
-  const [stalls, restore] = await Promise.all([store.chainStalls(), store.lastRestore()])
+  const [stalls, restore, failovers] = await Promise.all([store.chainStalls(), store.lastRestore(), store.failovers()])
   const installation = { isEngineUp: engines > 0, isOnHold: engines === 0 && restore?.state === 'held', restore }
   const assessed = deployments.map(({ activity, plan, chainIds }) => {
     const { id, blockedFeeds } = activity
@@ -99,6 +99,7 @@ export async function assessDeployments(
       ...activity,
       ...plan,
       ...installation,
+      failovers: failovers.filter(({ noticedMs }) => activity.createdMs <= noticedMs),
       checked: checked.get(id),
       chains: chainIds.map((chain) => chainFactsOf(chain, activity)),
       stalls: stalls.filter(({ chain }) => chainIds.includes(chain) || plan.readChains.includes(chain)),

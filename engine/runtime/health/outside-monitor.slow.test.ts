@@ -65,6 +65,13 @@ test('a URL is saved only if the monitor accepts its ping, and is never shown', 
   expect((await cases.viewSafeguards()).monitor).toBeNull()
 })
 
+test('pings go on after a failover that no admin has dismissed', async () => {
+  const { monitor, url, cases, database } = await setUp()
+  await withQuery(database.url, (query) => query(`update instance set failovers = '[{"intactUntilMs": 0, "noticedMs": 1}]'`))
+  await cases.saveMonitor(url)
+  expect([monitor.pings, (await cases.viewSafeguards()).failovers.length]).toEqual([1, 1])
+})
+
 test('several engines ping at once and then once a minute, but not as a restored copy before it is confirmed', async () => {
   const { deps, clock, monitor, url, cases, database } = await setUp()
   for (const count of [1, 2, 3]) {

@@ -1,17 +1,20 @@
 import { Fault } from '../../../bricks/kit'
+import type { Failover } from '../../protocol/health/failover'
 import type { RestoreRecord, ReviewSection } from '../../protocol/health/restore'
 import type { Safeguards } from '../../protocol/health/safeguards'
 import { MONITOR_SECRET, type MonitorDeps, pingIfHealthy } from './outside-monitor'
 
-/** The use cases for the outside monitor, whose URL is write-only, and for the review of a restore. */
+/** The use cases for the outside monitor, whose URL is write-only, and for the review of a restore or a failover. */
 export interface SafeguardCases {
   /** `restore` is null unless a restore waits for an admin. */
-  viewSafeguards(): Promise<Safeguards & { restore: (RestoreRecord & { review: ReviewSection[] }) | null }>
+  viewSafeguards(): Promise<Safeguards & { restore: (RestoreRecord & { review: ReviewSection[] }) | null; failovers: Failover[] }>
   /** Pings a URL and stores it. An unhealthy installation stores it without a ping. @throws {Fault} `monitor_refused`. */
   saveMonitor(url: string): Promise<void>
   /** @throws {Fault} `monitor_refused`. */
   deleteMonitor(): Promise<void>
   confirmRestore(): Promise<void>
+  /** Dismisses the failovers that were noticed until that time. */
+  dismissFailovers(noticedUntilMs: number): Promise<void>
 }
 
 /** Implements `SafeguardCases`. */
@@ -25,7 +28,7 @@ export function safeguardCases(deps: MonitorDeps): SafeguardCases {
     async viewSafeguards() {
       const last = await store.lastRestore()
       const restore = last && last.state !== 'confirmed' ? { ...last, review: await store.restoreReview() } : null
-      return { ...(await store.safeguards()), restore }
+      return { ...(await store.safeguards()), restore, failovers: await store.failovers() }
     },
     async saveMonitor(url) {
       await refuseIfFixed()
@@ -43,5 +46,6 @@ export function safeguardCases(deps: MonitorDeps): SafeguardCases {
       await store.saveMonitorStatus(null)
     },
     confirmRestore: () => store.confirmRestore(),
+    dismissFailovers: (noticedUntilMs) => store.dismissFailovers(noticedUntilMs),
   }
 }

@@ -1,4 +1,4 @@
-/** The texts of the outside monitor and of the review of a restore. */
+/** The texts of the outside monitor and of the review of a restore or a failover. */
 export const safeguardTexts = {
   failed: 'The monitor’s state did not load',
   monitor: {
@@ -25,5 +25,13 @@ export const safeguardTexts = {
     confirm: 'Confirm restore',
     done: 'The restore was confirmed.',
     failed: 'The restore was not confirmed',
+  },
+  failover: {
+    title: 'Review the failover',
+    task: 'Nothing is on hold. Unless the replication is synchronous, changes from that time may be lost. Repeat any pause, revocation or work that is missing.',
+    manual: 'What to check',
+    dismiss: 'Dismiss',
+    done: 'The failover was dismissed.',
+    failed: 'The failover was not dismissed',
   },
 } as const

@@ -110,6 +110,7 @@ const copyCommand = (command: string) => (
 const ACTIONS: Readonly<Record<string, ActionOf>> = {
   restore_unconfirmed: admin,
   restore_unreviewed: admin,
+  database_failover: admin,
   engine_down: admin,
   run_overdue: admin,
   backlog_full: admin,

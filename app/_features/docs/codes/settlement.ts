@@ -224,7 +224,7 @@ export const settlementCodes: CodeGroup = {
     run_id_reused: {
       title: 'A lost run has made the same call',
       cause:
-        'A manual run takes its id from its action’s nonce. A run that a restore has lost had this nonce and the same values, so the chain ignored this call.',
+        'A manual run takes its id from its action’s nonce. A run that a restore or a failover has lost had this nonce and the same values, so the chain ignored this call.',
       remedy:
         'If the same action was submitted again, dismiss the open item. Otherwise start a new run, and let your client read the owner’s next nonce instead of counting.',
     },

@@ -1,6 +1,7 @@
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '../../../protocol/health/engine-outage'
 import { type Database, Prisma, type Transaction } from '../client'
+import { compareTimeline } from '../safeguards/failovers'
 import { pruneIncidents } from './record-incidents'
 
 /** At most this many days of one outage are recorded. */
@@ -38,8 +39,9 @@ export const uptimeStatements = (db: Transaction, samples: Samples, nowMs: numbe
 /** Heartbeats use the database’s clock, because the clocks of several engines may differ. */
 const NOW_MS = Prisma.sql`(extract(epoch from clock_timestamp()) * 1000)::bigint`
 
-/** Implements `HealthStore.recordHeartbeat`. Without an outage, it is one statement. */
+/** Implements `HealthStore.recordHeartbeat`. Without an outage or a failover, it is two statements. */
 export async function recordHeartbeat(db: Database, wasRunning: () => boolean): Promise<void> {
+  await compareTimeline(db)
   const stored = await db.$executeRaw`insert into engine_heartbeat as kept (id, seen_ms) values (1, ${NOW_MS})
     on conflict (id) do update set seen_ms = excluded.seen_ms where kept.seen_ms >= excluded.seen_ms - ${MIN_ENGINE_OUTAGE_MS}::bigint`
   if (stored > 0) return

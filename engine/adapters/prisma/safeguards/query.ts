@@ -1,4 +1,5 @@
 import type { Client } from 'pg'
+import type { Transaction } from '../client'
 import { connectOrExplain } from '../open-connection'
 
 /** Runs one SQL statement and returns its rows. It lets the store share queries with commands whose database may not be migrated. */
@@ -8,6 +9,11 @@ export const queryOn =
   (client: Client): Query =>
   async (sql, values) =>
     (await client.query(sql, values)).rows
+
+export const queryOf =
+  (db: Transaction): Query =>
+  (sql, values = []) =>
+    db.$queryRawUnsafe<unknown[]>(sql, ...values)
 
 /** Runs `work` on a temporary connection. */
 export async function withQuery<Result>(databaseUrl: string, work: (query: Query) => Promise<Result>): Promise<Result> {

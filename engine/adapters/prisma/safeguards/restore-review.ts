@@ -2,6 +2,7 @@
 
 import * as z from 'zod'
 import { type RestoreRecord, type ReviewSection, restoreRecordSchema } from '../../../protocol/health/restore'
+import { forgetTimeline } from './failovers'
 import type { Query } from './query'
 import { skipLostNonces } from './skip-nonces'
 
@@ -77,6 +78,8 @@ export async function markRestored(query: Query, record: RestoreRecord): Promise
   await query('alter table instance add column if not exists restore jsonb')
   await query('alter table instance alter column restore type jsonb using null')
   await query('update instance set restore = $1::jsonb', [JSON.stringify({ ...record, firstNonce })])
+  // The backup may be from an earlier timeline of this server, which is no failover of the copy.
+  await forgetTimeline(query)
   if (await hasTable(query, 'pass'))
     await query(`update pass set ended_ms = $1 where ended_ms is null and kind in ('session', 'invitation', 'node_invitation')`, [
       record.restoredMs,

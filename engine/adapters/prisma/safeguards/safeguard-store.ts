@@ -1,9 +1,11 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../../bricks/kit/chains/hex'
+import type { Failover } from '../../../protocol/health/failover'
 import type { RestoreRecord, ReviewSection } from '../../../protocol/health/restore'
 import { type MonitorStatus, monitorStatusSchema, type Safeguards } from '../../../protocol/health/safeguards'
 import { type Database, Prisma } from '../client'
-import type { Query } from './query'
+import { dismissFailovers, listFailovers } from './failovers'
+import { queryOf } from './query'
 import { confirmRestore, listRestoreReview, readRestore } from './restore-review'
 
 const liveDeploymentSchema = z.object({
@@ -12,7 +14,7 @@ const liveDeploymentSchema = z.object({
   waivedRisks: z.object({ key: z.string(), severity: z.number() }).array(),
 })
 
-/** Stores the time of the last backup, the state of the outside monitor, and the last restore. */
+/** Stores the time of the last backup, the state of the outside monitor, the last restore and the database’s failovers. */
 export interface SafeguardStore {
   safeguards(): Promise<Safeguards>
   /** Returns when each deployment first got a target outside `localChains`, and what a waiver of its item `backup` accepts. */
@@ -21,12 +23,10 @@ export interface SafeguardStore {
   lastRestore(): Promise<RestoreRecord | null>
   restoreReview(): Promise<ReviewSection[]>
   confirmRestore(): Promise<void>
+  /** Lists the failovers that no admin has dismissed, oldest first. `recordHeartbeat` finds them. */
+  failovers(): Promise<Failover[]>
+  dismissFailovers(noticedUntilMs: number): Promise<void>
 }
-
-const queryOf =
-  (db: Database): Query =>
-  (sql, values = []) =>
-    db.$queryRawUnsafe<unknown[]>(sql, ...values)
 
 /** Implements `SafeguardStore` in Postgres. */
 export const createSafeguardStore = (db: Database): SafeguardStore => ({
@@ -45,6 +45,8 @@ export const createSafeguardStore = (db: Database): SafeguardStore => ({
   lastRestore: () => readRestore(queryOf(db)),
   restoreReview: () => listRestoreReview(queryOf(db)),
   confirmRestore: () => confirmRestore(queryOf(db)),
+  failovers: () => listFailovers(queryOf(db)),
+  dismissFailovers: (noticedUntilMs) => dismissFailovers(queryOf(db), noticedUntilMs),
   async saveMonitorStatus(status) {
     await db.instance.updateMany({ data: { monitor: status ?? Prisma.DbNull } })
   },

@@ -23,6 +23,7 @@ export interface DeploymentActivity extends ActivityFacts {
   owner: Hex
   version: number
   bundleId: string
+  createdMs: number
   /** The newest version’s targets, and the chains on which a group writes its feeds. */
   terms: Pick<DeploymentTerms, 'targets'> & { groupChains: string[] }
   /** The chains on which its newest version names a controller. */
@@ -76,7 +77,8 @@ export interface HealthStore {
   recordUptime(samples: readonly { id: string; isUp: boolean; isDegraded?: boolean }[], nowMs: number, maxGapMs: number): Promise<void>
   /**
    * Records that an engine runs. After an outage, it gives every running deployment an incident and the downtime. If `wasRunning` says that
-   * the caller has just stored a heartbeat, a long gap means that the clock was set forward, and is no outage.
+   * the caller has just stored a heartbeat, a long gap means that the clock was set forward, and is no outage. It also records a failover
+   * if the database was promoted since the last heartbeat.
    */
   recordHeartbeat(wasRunning: () => boolean): Promise<void>
 }
@@ -109,6 +111,7 @@ const activitySchema = z.array(
     controlledChains: z.array(z.string()),
     needsEnclaves: z.boolean(),
     status: deploymentStatusSchema,
+    createdMs: time,
     changedMs: time,
     targetChains: z.array(z.string()).transform((chains) => [...new Set(chains)]),
     lastWrite: z.object({ atMs: time, runEndedMs: time.nullable() }).nullable(),
@@ -219,6 +222,7 @@ export function createHealthStore(db: Database): HealthStore {
       const [, rows] = await db.$transaction([
         db.$queryRaw`select set_config('jit', 'off', true)`,
         db.$queryRaw`select d.id, d.owner_key as owner, v.bundle_cid as "bundleId", d.status, d.updated_ms as "changedMs",
+            d.created_ms as "createdMs",
             jsonb_path_query_array(v.signed_act, '$.act.terms.targets.*[*].chain') as "targetChains",
             case when w.at_ms is not null then jsonb_build_object('atMs', w.at_ms, 'runEndedMs', w.ended_ms) end as "lastWrite",
             d.version, jsonb_build_object('targets', coalesce(v.signed_act #> '{act,terms,targets}', '{}'), 'groupChains',

@@ -116,6 +116,11 @@ export const CAUSES = {
     'No alert is sent, and gas spending has no limit.',
     'Add a channel, and ask an admin for a budget.',
   ),
+  database_failover: degraded(
+    atOnce('An admin has dismissed the warning about the database’s failover.'),
+    'Unless its replication is synchronous, changes from that time may be lost.',
+    'Check pauses, revocations and work from that time, and repeat what is missing. An admin can then dismiss this on the Admin page.',
+  ),
   check_failed: degraded(afterMinutes(10, 'The check works again.'), 'A fault there would go unnoticed.', 'Ask an admin to look into it.'),
 
   // The next run is due soon, so one failure alerts only an owner whose threshold is 1.

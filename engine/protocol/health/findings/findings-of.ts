@@ -2,6 +2,7 @@ import { groupBy } from '../../agree/group-by'
 import { formatMinute } from '../../deploy/format-time'
 import { quorumOf } from '../../deploy/quorum'
 import type { HealthFacts } from '../facts'
+import { describeFailover } from '../failover'
 import { timingOf } from '../find-delays'
 import { THROTTLED_FOR_MS } from '../throttling'
 import { describeTriggerProblem } from '../trigger-problem'
@@ -40,7 +41,7 @@ export function findingsOf(facts: HealthFacts, nowMs: number, { heartbeatMs, del
 }
 
 function* installationProblems(
-  { isOnHold, isEngineUp, restore, operators, lastRead, changedMs }: HealthFacts,
+  { isOnHold, isEngineUp, restore, failovers = [], operators, lastRead, changedMs }: HealthFacts,
   nowMs: number,
 ): Iterable<Problem> {
   if (isOnHold) yield { cause: 'restore_unconfirmed', subject: '(restore)', message: 'The installation is on hold after a restore.' }
@@ -48,6 +49,11 @@ function* installationProblems(
   if (restore?.state === 'unconfirmed') {
     const message = `This installation was restored from a backup of ${formatMinute(restore.backupMs)}.`
     yield { cause: 'restore_unreviewed', subject: '(restore)', message, sinceMs: restore.restoredMs }
+  }
+  // Each failover has a subject of its own, so that neither an open alert nor its cooldown holds back the next one.
+  for (const failover of failovers) {
+    const { noticedMs } = failover
+    yield { cause: 'database_failover', subject: `(failover) ${noticedMs}`, message: describeFailover(failover), sinceMs: noticedMs }
   }
   if (!operators) return
   const { n, q } = quorumOf(operators.length)

@@ -1,5 +1,6 @@
 import { Fault } from '../../../../bricks/kit'
 import type { DatabaseProblem } from '../../../adapters/prisma/store'
+import { describePendingFailovers } from '../../../protocol/health/failover'
 import { describeStall } from '../../../protocol/health/findings/chain-problems'
 import { describeNodesBehind, NODE_BEHIND_REMEDY } from '../../../protocol/health/nodes-behind'
 import { describePendingRestore } from '../../../protocol/health/restore'
@@ -28,6 +29,8 @@ export interface HealthView {
   blockingNonces: BlockingNonce[]
   /** Present while a restore waits for an admin. */
   restore?: { problem: string; remedy: string; isHeld: boolean }
+  /** Present while a failover of the database waits for an admin. */
+  failover?: { problem: string; remedy: string }
 }
 
 const TIMEOUT_MS = 3_000
@@ -40,7 +43,7 @@ export async function viewHealth({
   substrateChains,
 }: Pick<CaseDeps, 'store' | 'clock' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, dispatchers, instance, stalls, lags, blockingNonces, restored, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, lags, blockingNonces, restored, failovers, heads] = await Promise.all([
     store.checkHealth(),
     withTimeout('The database', store.engines()).catch(() => null),
     withTimeout('The database', store.dispatchers()).catch(() => null),
@@ -49,6 +52,7 @@ export async function viewHealth({
     withTimeout('The database', store.nodeLags()).catch(() => []),
     withTimeout('The database', findBlockingNonces(store, clock.nowMs())).catch(() => []),
     withTimeout('The database', store.lastRestore()).catch(() => null),
+    withTimeout('The database', store.failovers()).catch(() => []),
     Promise.all(
       writable.map(async (chain) => {
         const { id, name, local } = chain.settings
@@ -61,8 +65,10 @@ export async function viewHealth({
     ),
   ])
   const pending = describePendingRestore(restored)
+  const failover = describePendingFailovers(failovers)
   return {
     ...(pending && { restore: { ...pending, isHeld: restored?.state === 'held' } }),
+    ...(failover && { failover }),
     database: engines !== null && databaseProblem?.answers !== false,
     ...(databaseProblem === undefined ? {} : { databaseProblem: databaseProblem }),
     engines: engines ?? 0,
