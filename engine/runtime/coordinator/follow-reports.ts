@@ -23,9 +23,8 @@ import { isNextStateUndecided, loadStateUse } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { adoptDeliveries, hasQuorum, nullIfFault } from './adopt-delivery'
 import { MAX_SLEEP_MS } from './effects/effect'
+import { recordUndecidedCheck } from './result-wait'
 
-/** A chain that has not made a report’s expiry final after this long is no longer asked. Later runs still check it. */
-const MAX_FINALITY_WAIT_MS = 86_400_000
 /** The RPC node that is asked for a delivery may be this far behind the one that showed the expiry. */
 const MAX_NODE_LAG_MS = 60_000
 const LATER_RUN_POLL_MS = 5_000
@@ -62,7 +61,9 @@ export async function followReports(deps: RuntimeDeps, loaded: PreparedRun): Pro
   }
   const delays = undelivered.flatMap((slot, at) => {
     const expiryMs = Number(slot.report.report.validUntil)
-    if (!(deliverable[at] || isIncomplete) || nowMs > expiryMs + MAX_FINALITY_WAIT_MS) return []
+    const isUndecided = deliverable[at] || isIncomplete
+    // A chain that never shows the expiry is not asked for ever. Later runs still check the report.
+    if (!isUndecided || recordUndecidedCheck(deps, expiryMs).isWaitOver) return []
     // A report that only someone else would send is checked with backoff, because a busy deployment may have thousands of them.
     const ageMs = nowMs - (expiryMs - loaded.terms.validityMs)
     return Math.max(pollIntervalMs(deps, slot), isWaiting ? (run.turn === null ? 0 : ageMs / QUEUED_BACKOFF) : ageMs / 4)

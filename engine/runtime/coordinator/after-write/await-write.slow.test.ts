@@ -12,6 +12,8 @@ import { webhookGraph } from '../../chaos/webhook-graphs.fixture'
 import { secondGeneration } from '../../testing/second-generation.fixture'
 import { signedMessage, started } from '../../testing/webhook.fixture'
 
+const HOUR_MS = DAY_MS / 24
+
 /** What the receiver of the messages has accepted, as `path body`. */
 const received = []
 let receiverStatus = 200
@@ -59,6 +61,15 @@ async function step(skippedMs = 0, crashAfterWrites = undefined) {
 async function setLocked(isLocked) {
   await outsider.setLocked(subject, isLocked)
   await chain.mine(1)
+}
+function cutOffChain() {
+  const down = new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.', retry: true })
+  return vi.spyOn(engine.deps().chains.get(CHAIN), 'call').mockRejectedValue(down)
+}
+/** The chain goes on for two days while no engine works. */
+async function stayDown() {
+  await chain.mine(1, 2 * DAY_MS)
+  await model.finalize()
 }
 const finish = async () => expect(await model.finishRuns()).toEqual([])
 const hashOf = async (run) => (await engine.store.settlements(run))[0].txHash
@@ -204,16 +215,62 @@ test('an engine that is killed after each of its writes still announces the resu
   expect((await engine.store.events(run, 0)).filter(({ type }) => type === 'write.decided')).toHaveLength(1)
 })
 
+test('after downtime, a mined call is announced once, although its run is claimed before the monitor has asked the chain', async () => {
+  const run = await order()
+  await step()
+  await step()
+  await stayDown()
+  await engine.drive(run)
+  expect([await statusOf(run), await itemsOf(run)]).toEqual(['settling', []])
+  await finish()
+  expect([received, await statusOf(run), await itemsOf(run)]).toEqual([[`/paid ${await hashOf(run)}`], 'settled', []])
+})
+
+test('after downtime, a failed call that an outsider has delivered is found, although the RPC node returns later than the engine', async () => {
+  const silent = harvestGraph(
+    { start: ['webhook', 2, webhook], harvest: ['contract-write', 4, { mode: 'function', signature: 'pay(uint256 id)' }] },
+    'start.id>harvest.id',
+  )
+  const deployment = await engine.deploy(engine.createOwner('silent'), silent, terms)
+  const send = async () => (await started(engine.api().deliver(deployment, signedMessage(`{"id":"${++orders}"}`, clock.nowMs())))).run
+  const opening = await send()
+  await model.whileMining(() => engine.register(opening))
+  await step()
+  await step()
+  await finish()
+
+  await setLocked(true)
+  const run = await send()
+  await step()
+  expect(await statusOf(run)).toBe('failed')
+  await setLocked(false)
+  await outsider.play({ deployment, payroll }, { kind: 'settle', report: 0, isBeforeRelayer: true })
+  await chain.mine(1)
+  expect(await chain.paidIds(payroll)).toContain(orders)
+  await stayDown()
+  const isReachable = cutOffChain()
+  await step()
+  isReachable.mockRestore()
+  await step(HOUR_MS / 4)
+  await finish()
+  expect([await statusOf(run), await engine.database.openItems(deployment)]).toEqual(['settled', []])
+})
+
 test('a result that stays unknown and a message that is given up become open items, which Send again closes', async () => {
   const run = await order()
   await step()
   await step()
   await model.finalize()
-  const down = new Fault('chain_unreachable', 'The node is down.', { remedy: 'Wait.', retry: true })
-  const isReachable = vi.spyOn(engine.deps().chains.get(CHAIN), 'call').mockRejectedValue(down)
+  const isReachable = cutOffChain()
   await step(VALIDITY_MS)
   expect(await itemsOf(run)).toEqual([])
+  // The day counts only while the engine keeps asking.
   await step(DAY_MS + VALIDITY_MS)
+  for (let hour = 0; hour < 24; hour++) {
+    expect([await statusOf(run), await itemsOf(run)]).toEqual(['settling', []])
+    await step(HOUR_MS - VALIDITY_MS)
+  }
+  await step(HOUR_MS - VALIDITY_MS)
   expect([received, await itemsOf(run)]).toMatchObject([[], [{ reason: expect.stringContaining('no final block shows') }]])
   expect(await engine.api().awaitedWriteOf(run)).toMatchObject({ state: 'unknown' })
 

@@ -13,10 +13,9 @@ import { outcomeOf } from '../../runs/outcome'
 import { itemsOfEffects } from '../../runs/results/effect-items'
 import { loadSlotResults } from '../../runs/results/slot-results'
 import { stepsAfter } from '../../runs/results/write-results'
+import { recordUndecidedCheck } from '../result-wait'
 import { decideWrite } from './decide-write'
 
-/** A write that has no result this long after its expiry becomes an open item. */
-const MAX_RESULT_WAIT_MS = 86_400_000
 const MIN_POLL_MS = 1_000
 const MAX_POLL_MS = 60_000
 /** A result is checked after this fraction of the write’s age. The transaction monitor wakes the run as soon as its own write is final. */
@@ -48,7 +47,7 @@ export async function checkAwaitedWrite(
   let change: { effects: EffectChange[]; events: NewRunEvent[] }
   if (found && !(found instanceof Fault)) change = await recordResult(deps, loaded, node, found)
   else if (found?.code === 'write_result_unknown') change = giveUpOn([{ step: node, fault: found }])
-  else if (nowMs > expiryMs + MAX_RESULT_WAIT_MS) change = giveUpOn([{ step: node, fault: stillUndecided(found) }])
+  else if (recordUndecidedCheck(deps, expiryMs).isWaitOver) change = giveUpOn([{ step: node, fault: stillUndecided(found) }])
   else return nowMs + Math.ceil(Math.min(Math.max((nowMs - expiryMs + terms.validityMs) / POLL_BACKOFF, MIN_POLL_MS), MAX_POLL_MS))
   await advanceRun(deps, { run: run.id, from, ...change, ...itemsOfEffects(loaded, change) })
   return null
