@@ -15,6 +15,7 @@ import { collectAcceptances } from '../signer-sets/operator-sets'
 import { givesWay, isCall } from './backlog'
 import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
+import { mayStillExecute } from './may-still-execute'
 import { planLastBlock } from './plan-last-block'
 import { abandon, recordMarkedRun } from './settlements'
 import type { ChainView } from './view'
@@ -25,8 +26,6 @@ import type { ChainView } from './view'
  */
 const EARLIER_RUN_WAIT_MS = 30_000
 
-/** How long after its expiry a run waits for the cancellation of its approvals. */
-const CANCEL_WAIT_MS = 300_000
 /**
  * A handover call is valid for half as long as members allow. Each member converts the limit to blocks with its own measured block time,
  * which may be longer.
@@ -191,11 +190,6 @@ async function planDelivery(
   const lastBlock = await planLastBlock(view, committee, deliveryCallEndMs(final.timeMs, first.validUntilMs))
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
-}
-
-/** A member can complete an expired run’s approvals until their cancellation is final, so the run’s outcome is open until then. */
-async function mayStillExecute({ deps, final }: ChainView, { chain, run, validUntilMs }: SettlementRecord): Promise<boolean> {
-  return final.timeMs < validUntilMs + CANCEL_WAIT_MS && (await deps.store.activeProposals(chain)).some((proposal) => proposal.run === run)
 }
 
 const collectionLostFault = ({ chain }: ChainView): Fault =>
