@@ -32,6 +32,10 @@ test.each([null, block])('a node that shows neither is waited for, and after a m
   expect(await judge({ canonical, ageMs: 60_000 })).toMatchObject({ failure: { code: 'delivery_reverted' } })
 })
 
+test('a node that has not reached the request’s block is waited for, also after downtime', async () => {
+  expect(await judge({ head: 6n, ageMs: 300_000 })).toMatchObject({ code: 'delivery_waiting', retry: true })
+})
+
 test('a node that searches only ten blocks at once still finds the answer', async () => {
   async function search({ from, to }) {
     if (to - from >= 10n) throw new Error('The range is too wide.')

@@ -81,7 +81,7 @@ async function findRequestLog(chain: Chain, { run }: PreparedRun, { receiver, pa
   return search(BigInt(block.number)).catch(() => null)
 }
 
-/** How long an answer waits for a node that does not show its request. Later requests wait with it. */
+/** How long an answer waits for a node that has its request’s block, but does not show the request. Later requests wait with it. */
 const LAGGING_NODE_WAIT_MS = 60_000
 
 /**
@@ -112,7 +112,10 @@ async function diagnoseClosedRequest(
     return new DeliveryReverts(failure)
   const message = `The RPC node of ${chain.settings.name} shows the request neither as open nor as answered.`
   // A node that has had the request’s block for a while is not lagging, so a backlog does not wait for each of its requests.
-  if (clock.nowMs() - (canonical ? canonical.timeMs : Number(report.report.observedAt)) < LAGGING_NODE_WAIT_MS)
+  const isRecent = clock.nowMs() - (canonical ? canonical.timeMs : Number(report.report.observedAt)) < LAGGING_NODE_WAIT_MS
+  // A node that has not reached that block says nothing about the request, however long ago it was made.
+  const isBehind = block !== undefined && !canonical && (await chain.head()).number < block.number
+  if (isRecent || isBehind)
     throw new Fault('delivery_waiting', message, { remedy: 'It is simulated again once the node has caught up.', retry: true })
   return new DeliveryReverts({
     ...failure,
