@@ -90,7 +90,17 @@ export { actMessage } from './protocol/deploy/message'
 export { addressOf, type OwnerKey, ownerKeyOf } from './protocol/deploy/owner-key'
 export { recoveryRequestMessage, type SignedRecoveryRequest, signedRecoveryRequestSchema } from './protocol/deploy/recovery-request'
 export { findSiblingFeed, newFeedsOn } from './protocol/deploy/sibling-feed'
-export { SIGN_IN_SCOPES, type SignIn, type SignInScope, scopeOf, signInMessage, signInSchema } from './protocol/deploy/sign-in'
+export {
+  SIGN_IN_SCOPES,
+  type SignIn,
+  type SignInScope,
+  scopeOf,
+  signInMessage,
+  signInSchema,
+  walletChainIdSchema,
+} from './protocol/deploy/sign-in'
+export { hostOfSite, isSameSite, siteOf } from './protocol/deploy/site'
+export { isEthereumAddress, siweText } from './protocol/deploy/siwe-text'
 export * from './protocol/deploy/terms'
 export { actHash } from './protocol/deploy/transfer'
 export { actBytes, MAX_ACT_LIFE_MS, maxProposalLifeMs, textBytes, verifyAct, verifyText } from './protocol/deploy/verify-act'

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { walletChainIdSchema } from '@/engine/core'
 import { timeMs } from './ids'
 import { nextPage, pageQuery } from './pages'
 import { roleSchema, subjectSchema } from './roles'
@@ -39,10 +40,18 @@ const address = z.string().min(1).max(100)
 /**
  * `POST session/challenges`: a text for a wallet to sign. `seal` is its expiry and a MAC, which the client sends back with the signature.
  */
-export const challengeRequestSchema = z.object({ address })
-export const challengeSchema = z.object({ address, text: z.string().max(1_000), seal: z.string().max(100) })
+export const challengeRequestSchema = z.object({
+  address,
+  chainId: walletChainIdSchema
+    .optional()
+    .meta({ description: 'The current chain of an Ethereum wallet, which the text names. The default is 1.' }),
+})
+const sealedTextSchema = z.object({ address, text: z.string().max(1_000), seal: z.string().max(100) })
+export const challengeSchema = sealedTextSchema.extend({
+  site: z.string().optional().meta({ description: 'The origin that the text names.' }),
+})
 /** A challenge with the wallet’s signature over its text. */
-export const walletProofSchema = challengeSchema.extend({ signature: z.string().max(200) })
+export const walletProofSchema = sealedTextSchema.extend({ signature: z.string().max(200) })
 export type WalletProof = z.output<typeof walletProofSchema>
 
 const passKind = z.enum(['session', 'token', 'invitation', 'link'])

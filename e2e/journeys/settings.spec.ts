@@ -14,7 +14,7 @@ test('an owner signs in, seals a secret and deletes it, and nothing ever shows i
   await main.getByRole('button', { name: 'Add a secret' }).click()
   expect(await shownByWallet(page)).toEqual([
     expect.stringMatching(
-      /^Phat Bricks: sign in, to manage your secrets, runs and publishing\n(.*\n){4}Signed in until: .* UTC\nAccount: 5/,
+      /^Phat Bricks: sign in, to manage your secrets, runs and publishing\nSign this only at: http:\/\/127\.0\.0\.1:\d+\n(.*\n){4}Signed in until: .* UTC\nAccount: 5/,
     ),
   ])
 

@@ -1,10 +1,12 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
+import { parseSiweMessage } from 'viem/siwe'
 import { findSeriousViolations } from '../accessibility'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
 import { brick, waitSaved } from '../journeys/editor.fixture'
+import { installEthereumWallet } from '../wallet/install-ethereum-wallet'
 import { installTestWallet } from '../wallet/install-test-wallet'
 
 const TOKEN = 'schlüssel-für-das-ganze-team'
@@ -69,6 +71,25 @@ test('who has the access token makes an account, and invites a viewer and an edi
   await ada.reload()
   await expect(ada.getByRole('combobox', { name: 'Role of Vic' })).toHaveText('Viewer')
   expect(await findSeriousViolations(ada)).toEqual([])
+})
+
+test('an Ethereum wallet signs in as a member and as an owner, with texts that name the page’s site', async ({ browser }) => {
+  const eth = await browserOf(browser)
+  const wallet = await installEthereumWallet(eth.context(), { keys: [`0x${'e7'.repeat(32)}`], chainId: 8453 })
+  const invitation = await ada.request.post('/api/v1/invitations', { data: { name: 'Eth', role: 'editor' } })
+  await eth.goto(`/join#${(await invitation.json()).secret}`)
+  for (const button of ['Join', 'Connect wallet', 'Link wallet']) await press(eth, button)
+  await signedInAs(eth, 'Eth').click()
+  await eth.getByRole('menuitem', { name: 'Sign out' }).click()
+  await press(eth, 'Sign in with wallet')
+  await expect(signedInAs(eth, 'Eth')).toBeVisible()
+  await eth.goto('/settings')
+  await press(eth, 'Sign in')
+  await expect(eth.getByRole('button', { name: 'Add a secret' }).first()).toBeVisible()
+
+  const fields = { domain: new URL(instance.url).host, chainId: 8453 }
+  expect(wallet.shown.map(parseSiweMessage)).toMatchObject([fields, fields, fields])
+  await eth.context().close()
 })
 
 test('a stranger reads a shared workflow on a phone, gets no data, and keeps it through signing in', async ({ browser }) => {

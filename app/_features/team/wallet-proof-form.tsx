@@ -14,12 +14,16 @@ import { useTeamMutation } from './use-team-mutation'
 
 const texts = teamTexts.signInPages
 
-async function signChallenge({ address, owner }: WalletAccount): Promise<WalletProof> {
-  const [challenge, { signText }] = await Promise.all([
-    callApi(routes.makeChallenge, { body: { address } }),
+async function signChallenge(account: WalletAccount): Promise<WalletProof> {
+  const [{ signInChain, warnOfOtherSite }, { signText }] = await Promise.all([
+    importOnDemand(() => import('@/app/_features/wallet/prepare-sign-in')),
     importOnDemand(() => import('@/app/_features/wallet/sign')),
   ])
-  return { ...challenge, signature: await signText(owner, challenge.text) }
+  const { site, ...challenge } = await callApi(routes.makeChallenge, {
+    body: { address: account.address, ...(await signInChain(account)) },
+  })
+  if (site) warnOfOtherSite(site)
+  return { ...challenge, signature: await signText(account.owner, challenge.text) }
 }
 
 /** Connects a wallet, and asks for a signature that proves that the user owns one of its accounts. */

@@ -4,6 +4,9 @@ export const walletTexts = {
   accountGone: (name: string) => `The wallet no longer shares the account “${name}” with this site.`,
   notOwner: (address: string) => `Only the owner, ${address}, can sign this. Select that account.`,
   connectFirst: 'Connect the owner’s account first.',
+  otherSite: (site: string) => `This sign-in names ${site}, not this page`,
+  otherSiteText:
+    'Your wallet may warn you or refuse. Open the app at that URL, and sign in there. If the URL is wrong, ask an admin to set PHAT_PUBLIC_URL to the right one.',
   connecting: 'Connecting…',
   account: 'Account',
   menu: 'Account menu',

@@ -294,7 +294,7 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Returns an owner’s test PHA and next nonce; the key is 0x-hex or an ss58 address.',
     params: owners.ownerParams,
-    reply: owners.ownerSchema,
+    reply: owners.ownerReplySchema,
     problems: ['bad_address'],
     access: allow.viewers,
   }),

@@ -13,10 +13,13 @@ export const MAX_COOKIE_AGE_S = 400 * 86_400
 export const readCookie = (headers: Headers, name: Cookie): string | undefined =>
   new RegExp(`(?:^|;\\s*)${name}=([^;]+)`).exec(headers.get('cookie') ?? '')?.[1]
 
+/** Whether the client uses HTTPS, which a proxy may have terminated. */
+export const isTlsRequest = ({ url, headers }: Pick<Request, 'url' | 'headers'>): boolean =>
+  [url, headers.get('x-forwarded-proto'), headers.get('origin')].some((source) => source?.startsWith('https'))
+
 /** Adds an HttpOnly cookie to a response. An age of 0 deletes it. */
 export function setCookie(request: Request, responseHeaders: Headers, name: Cookie, value: string, maxAgeS: number): void {
-  const { url, headers } = request
-  const isTls = [url, headers.get('x-forwarded-proto'), headers.get('origin')].some((source) => source?.startsWith('https'))
+  const isTls = isTlsRequest(request)
   const attributes = `Path=${withBasePath('') || '/'}; HttpOnly; SameSite=${SAME_SITE[name]}; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
   responseHeaders.append('set-cookie', `${name}=${value}; ${attributes}`)
 }

@@ -8,6 +8,7 @@ import { newId } from '../new-id'
 import { readCookie, setCookie } from './cookies'
 import { hashSecret } from './credential-rows'
 import { lastRestore } from './restore-hold'
+import { requireOwnSite } from './sign-in-site'
 
 interface OwnerSession {
   id: string
@@ -44,7 +45,8 @@ export async function openOwnerSession(
   const engine = installation()
   const nowMs = Date.now()
   await verifySignIn(signIn, signature, { instance: (await engine.instance()).id, nowMs })
-  const { owner, expiryMs } = signIn
+  const { owner, expiryMs, text } = signIn
+  if (text?.site) await requireOwnSite(text.site.origin, request)
   // A browser that signs in again keeps its session id, so that its sign-out also ends copies of the cookie that is replaced here.
   const fields = `${owner}.${expiryMs}.${(await findSession(request))?.id ?? newId()}`
   const [code] = engine.authenticate(hmacPayload(await sinceRestore(fields), scopeOf(signIn)))

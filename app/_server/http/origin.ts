@@ -1,7 +1,12 @@
 import { Refusal } from './problem'
 
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS'])
+const LOOPBACK_NAMES = new Set(['localhost', '127.0.0.1', '[::1]'])
 const HOST_HEADER_HINT = 'must pass the Host header as the browser sent it, with its port. In nginx: proxy_set_header Host $http_host;'
+
+/** Whether a `Host` header has a loopback name. Subdomains of localhost do not count, because they can imitate any name. */
+export const isLoopbackName = (host: string): boolean =>
+  URL.canParse(`http://${host}`) && LOOPBACK_NAMES.has(new URL(`http://${host}`).hostname)
 
 /** Rejects cross-site requests, and distinguishes them from a misconfigured reverse proxy. @throws {Refusal} `origin_refused`. */
 export function checkOrigin(headers: Pick<Headers, 'get'>, host: string, method: string, path: string): void {

@@ -1,4 +1,4 @@
-import { checkOrigin } from '../http/origin'
+import { checkOrigin, isLoopbackName } from '../http/origin'
 import { Refusal } from '../http/problem'
 import { PUBLIC_STATUS_PATH } from '../http/public-paths'
 
@@ -10,8 +10,6 @@ export interface GuardedRequest {
   headers: Pick<Headers, 'get'>
 }
 
-const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]'])
-
 /**
  * Rejects cross-site requests and DNS rebinding. Without an access token only loopback host names are served. With one any name is, because
  * everyone must sign in.
@@ -19,7 +17,7 @@ const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]'])
  */
 export function guard({ method, path, headers }: GuardedRequest, token: string | undefined): void {
   const host = headers.get('host') ?? ''
-  if (!token && !LOOPBACK.has(nameOf(host)))
+  if (!token && !isLoopbackName(host))
     throw new Refusal(
       'host_refused',
       `This server accepts only loopback host names, but the request was for “${host.slice(0, 80)}”.`,
@@ -28,12 +26,4 @@ export function guard({ method, path, headers }: GuardedRequest, token: string |
   // Other sites may read a status page’s JSON and embed its badge. These routes ignore cookies and change nothing.
   if (PUBLIC_STATUS_PATH.test(path) && ['GET', 'HEAD', 'OPTIONS'].includes(method)) return
   checkOrigin(headers, host, method, path)
-}
-
-function nameOf(host: string): string {
-  try {
-    return new URL(`http://${host}`).hostname
-  } catch {
-    return ''
-  }
 }

@@ -38,7 +38,7 @@ export const renameAccount = ({ body: { name } }: Call<'renameAccount'>, request
 
 /** Links a wallet to the caller’s account for signing in, and replaces any earlier wallet. */
 export async function linkWallet({ body }: Call<'linkWallet'>, request: Request): Reply<'linkWallet'> {
-  const wallet = await verifyWalletProof(body)
+  const wallet = await verifyWalletProof(body, request)
   return updateOwnAccount(request, async (tx, { id }) => {
     const other = await tx.member.findFirst({ where: { wallet, id: { not: id } } })
     if (other) throw new Refusal('wallet_taken', `${other.name} signs in with this account.`, 'Choose another account of your wallet.')

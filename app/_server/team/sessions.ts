@@ -71,7 +71,7 @@ export async function signInByWallet(
   request: Request,
   responseHeaders: Headers,
 ): Reply<'signInByWallet'> {
-  const wallet = await verifyWalletProof(body)
+  const wallet = await verifyWalletProof(body, request)
   if ((await lastRestore())?.state === 'held') throw restoreHeldError()
   await startSession(request, responseHeaders, async (tx) => {
     const member = await tx.member.findUnique({ where: { wallet } })

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import type { WalletProof } from '@/app/_schemas'
-import { type OwnerKey, ownerKeyOf, verifyText } from '@/engine/core'
+import { hostOfSite, isEthereumAddress, type OwnerKey, ownerKeyOf, siweText, verifyText } from '@/engine/core'
 import { constantTimeEqual } from '../access/access-token'
 import { hashSecret } from '../access/credential-rows'
+import { requestedSite, signInSite } from '../access/sign-in-site'
 import type { Transaction } from '../database'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
@@ -10,41 +11,69 @@ import { installation } from '../installation'
 import { newId } from '../new-id'
 
 const CHALLENGE_TTL_MS = 10 * 60_000
+const TITLE = 'Phat Bricks: sign in to your team account'
+const NO_FUNDS = 'It deploys nothing and moves no funds.'
 
-const challengeMacs = (address: string, text: string, untilMs: number): string[] =>
+interface Challenge {
+  address: string
+  text: string
+  /** The site that the text names. */
+  site: string
+  untilMs: number
+}
+
+/** A seal is valid only at the address that issued it, and only while sign-ins there name the same site. */
+const challengeMacs = ({ address, text, site, untilMs }: Challenge, request: Request): string[] =>
   installation()
-    .authenticate(JSON.stringify(['challenge', address, text, untilMs]))
+    .authenticate(JSON.stringify(['challenge', address, text, untilMs, hostOfSite(site), hostOfSite(requestedSite(request))]))
     .map((code) => `${untilMs}.${code}`)
+
+function challengeText({ address, chainId }: Call<'makeChallenge'>['body'], site: string, instance: string, untilMs: number): string {
+  const nonce = randomBytes(16).toString('hex')
+  if (isEthereumAddress(address)) {
+    const statement = `${TITLE}. ${NO_FUNDS} Installation: ${instance}`
+    return siweText({ site, address, chainId, statement, nonce, issuedMs: untilMs - CHALLENGE_TTL_MS, expiryMs: untilMs })
+  }
+  return [
+    TITLE,
+    `Sign this only at: ${site}`,
+    NO_FUNDS,
+    `Account: ${address}`,
+    '',
+    `Installation: ${instance}`,
+    `Good once, until: ${new Date(untilMs).toISOString()}`,
+    `Nonce: ${nonce}`,
+  ].join('\n')
+}
 
 /**
  * Issues a sign-in challenge for a wallet to sign. The route is public, so it stores nothing and does not reveal whether the wallet is
  * known. `seal` is the expiry time and a MAC, by which the server recognises its own challenge.
  */
-export async function makeChallenge({ body: { address } }: Call<'makeChallenge'>, { headers }: Request): Reply<'makeChallenge'> {
+export async function makeChallenge({ body }: Call<'makeChallenge'>, request: Request): Reply<'makeChallenge'> {
+  const { address } = body
   ownerKeyOf(address)
+  const [site, instance] = await Promise.all([signInSite(request), installation().instance()])
   const untilMs = Date.now() + CHALLENGE_TTL_MS
-  const text = [
-    'Phat Bricks: sign in to your team account',
-    `Sign this only at: ${(headers.get('origin') ?? headers.get('host') ?? '').replace(/[^!-~]/g, '').slice(0, 260)}`,
-    'It deploys nothing and moves no funds.',
-    `Account: ${address}`,
-    '',
-    `Installation: ${(await installation().instance()).id}`,
-    `Good once, until: ${new Date(untilMs).toISOString()}`,
-    `Nonce: ${randomBytes(16).toString('hex')}`,
-  ].join('\n')
-  const [seal = ''] = challengeMacs(address, text, untilMs)
-  return { address, text, seal }
+  const text = challengeText(body, site, instance.id, untilMs)
+  const [seal = ''] = challengeMacs({ address, text, site, untilMs }, request)
+  return { address, text, seal, site }
 }
 
 /**
- * Verifies the signature of an unexpired challenge that this server issued, and returns the signer’s key. @throws {Fault} `act_expired`,
- * `act_altered`, `bad_signature`.
+ * Verifies the signature of an unexpired challenge that this server issued at the request’s address, and returns the signer’s key.
+ * @throws {Fault} `act_expired`, `act_altered`, `bad_signature`.
  */
-export async function verifyWalletProof({ address, text, seal, signature }: WalletProof): Promise<OwnerKey> {
+export async function verifyWalletProof({ address, text, seal, signature }: WalletProof, request: Request): Promise<OwnerKey> {
   const untilMs = Number.parseInt(seal, 10)
-  if (!(untilMs > Date.now()) || !challengeMacs(address, text, untilMs).some((expected) => constantTimeEqual(expected, seal)))
-    throw new Refusal('act_expired', 'This challenge has expired, or was not issued by this server.', 'Try again, and sign the new one.')
+  const site = await signInSite(request)
+  const isAuthentic = challengeMacs({ address, text, site, untilMs }, request).some((expected) => constantTimeEqual(expected, seal))
+  if (!(untilMs > Date.now()) || !isAuthentic)
+    throw new Refusal(
+      'act_expired',
+      'This challenge has expired, or was not issued at this address.',
+      `Try again, and sign the new one. It must name ${site}.`,
+    )
   const key = ownerKeyOf(address)
   await verifyText(text, signature.toLowerCase(), key)
   return key

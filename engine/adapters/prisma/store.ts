@@ -139,6 +139,8 @@ export interface Store
   /** Returns the registrars’ addresses in ascending order. They are the founders of second-generation deployments with simulated workers. */
   registrars(): Promise<Hex[]>
   saveRegistrars(addresses: readonly Hex[]): Promise<void>
+  /** Stores an engine’s `PHAT_PUBLIC_URL`, for a web app that lacks the variable. */
+  savePublicUrl(url: string | null): Promise<void>
   /** Returns the number of engine processes that are connected to the database. */
   engines(): Promise<number>
   /** Checks the database’s health, within seconds even if the database hangs. Returns undefined if it accepts writes. */
@@ -248,6 +250,9 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     },
     async saveRegistrars(addresses) {
       await db.instance.updateMany({ data: { gatekeepers: addresses.toSorted() } })
+    },
+    async savePublicUrl(publicUrl) {
+      await db.instance.updateMany({ data: { publicUrl } })
     },
     async engines() {
       const [row] = countSchema.parse(

@@ -31,6 +31,7 @@ export async function checkInstallation(context: StartupContext): Promise<void> 
   }
   await store.saveRegistrars(vault.registrars().map(({ address }) => address))
   await store.saveSubstrateRelayerAccount(accountOfKey(publicKeyOf(signerOf(vault.relayerKey()))))
+  await store.savePublicUrl(settings.publicUrl ?? null)
   const home = chains.get(settings.homeChain)
   if (home) await checkChain(context, home)
   await dropMismatchedChains(context)

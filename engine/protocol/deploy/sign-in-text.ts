@@ -1,5 +1,6 @@
-// The API client bundles this module, so it must import no library.
+// The API client bundles this module, so it must import no library but `viem/siwe`.
 import { formatTime } from './format-time'
+import { isEthereumAddress, siweText } from './siwe-text'
 
 const NO_FUNDS = 'It deploys nothing and moves no funds.'
 
@@ -31,12 +32,29 @@ export const SIGN_IN_VERSIONS = {
   },
 } as const
 
-/** The text of a sign-in from version 2 on. */
-export const signInText = (version: keyof typeof SIGN_IN_VERSIONS, address: string, instance: string, expiryMs: number): string =>
-  [
-    ...SIGN_IN_VERSIONS[version].lines,
+interface SignInText {
+  version: keyof typeof SIGN_IN_VERSIONS
+  address: string
+  site?: { origin: string; issuedMs: number; chainId?: number } | undefined
+}
+
+/** The text of a sign-in from version 2 on. With a site, an Ethereum account’s text follows EIP-4361. */
+export function signInText({ version, address, site }: SignInText, instance: string, expiryMs: number): string {
+  const [title, ...permissions] = SIGN_IN_VERSIONS[version].lines
+  if (site && isEthereumAddress(address)) {
+    const { origin, issuedMs, chainId } = site
+    const statement = [`${title}.`, ...permissions, `Installation: ${instance}`].join(' ')
+    // The standard requires a nonce. An owner’s signature is valid until it expires, so this one only tells texts apart.
+    const nonce = String(issuedMs).padStart(8, '0')
+    return siweText({ site: origin, address, chainId, statement, nonce, issuedMs, expiryMs })
+  }
+  return [
+    title,
+    ...(site ? [`Sign this only at: ${site.origin}`] : []),
+    ...permissions,
     `Signed in until: ${formatTime(expiryMs)}`,
     `Account: ${address}`,
     '',
     `Installation: ${instance}`,
   ].join('\n')
+}

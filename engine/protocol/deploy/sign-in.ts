@@ -2,6 +2,20 @@ import * as z from 'zod'
 import { actTextSchema, ownerKeySchema } from './act'
 import { ownAddress } from './second-text'
 import { SIGN_IN_VERSIONS, signInText } from './sign-in-text'
+import { SITE_PATTERN } from './site'
+
+/** An EIP-4361 text has years of four digits. */
+const MAX_ISSUED_MS = Date.UTC(9999, 11, 31)
+
+/** The chain that an Ethereum wallet is on. Its sign-in text names it, and is valid on any chain. */
+export const walletChainIdSchema = z.int().positive()
+
+const siteSchema = z.strictObject({
+  origin: z.string().regex(SITE_PATTERN, 'Use a scheme and a host in lower case, such as https://oracle.example.com.'),
+  /** Unix ms. Only an Ethereum account’s text shows this time and the chain. */
+  issuedMs: z.int().min(0).max(MAX_ISSUED_MS),
+  chainId: walletChainIdSchema.exactOptional(),
+})
 
 /**
  * A signed statement that lets its bearer act as the owner on this installation until it expires. It cannot replace a signed deployment
@@ -12,8 +26,10 @@ export const signInSchema = z.strictObject({
   owner: ownerKeySchema,
   /** Unix ms. */
   expiryMs: z.int().min(0).max(8_640_000_000_000_000),
-  /** The version decides the session’s scope: see `scopeOf`. */
-  text: z.strictObject({ version: z.literal([2, 3, 4, 5]), address: actTextSchema.shape.address }).exactOptional(),
+  /** The version decides the session’s scope: see `scopeOf`. A text without `site` is valid wherever it was signed. */
+  text: z
+    .strictObject({ version: z.literal([2, 3, 4, 5]), address: actTextSchema.shape.address, site: siteSchema.exactOptional() })
+    .exactOptional(),
 })
 export type SignIn = z.output<typeof signInSchema>
 
@@ -30,7 +46,7 @@ export const scopeOf = ({ text }: SignIn): SignInScope => (text ? SIGN_IN_VERSIO
  */
 export const signInMessage = ({ instance, owner, expiryMs, text }: SignIn): string =>
   text
-    ? signInText(text.version, ownAddress(owner, text.address), instance, expiryMs)
+    ? signInText({ ...text, address: ownAddress(owner, text.address) }, instance, expiryMs)
     : [
         'Phat Bricks sign-in, to manage secrets',
         '',

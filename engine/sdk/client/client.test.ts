@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { text } from 'node:stream/consumers'
 import { expect, onTestFinished, test } from 'vitest'
 import { ApiError, createClient } from '.'
 
@@ -103,4 +104,22 @@ test('the cookie of an owner session is sent with later calls', async () => {
   await client.getHealth()
   await client.listSecrets()
   expect(requests.map(({ headers }) => headers.cookie)).toEqual([undefined, 'phat_owner=abc'])
+})
+
+test.each([
+  ['reports the client’s site', (host: string) => `http://${host}`, true],
+  ['reports another site', () => 'https://oracle.example', false],
+  ['is of 0.5.0, and reports no site', () => undefined, false],
+])('an owner’s text names only the client’s own site, if any, when the installation %s', async (_, siteFor, isNamed) => {
+  const [address, signed, bodies] = [`0x${'ab'.repeat(20)}`, [] as string[], [] as string[]]
+  const { url } = await serve(async (request, response) => {
+    if (request.method === 'POST') bodies.push(await text(request))
+    response.end(JSON.stringify({ instance: 'here', key: address, nowMs: Date.now(), signInSite: siteFor(request.headers.host ?? '') }))
+  })
+  const sign = (bytes: Uint8Array) => `0x0${signed.push(new TextDecoder().decode(bytes))}`
+  await createClient({ url: `${url}/phat`, owner: { address, sign } }).listSecrets()
+  const site = isNamed ? { origin: url, issuedMs: expect.any(Number) } : undefined
+  expect(bodies.map((body) => JSON.parse(body).signIn.text)).toEqual([{ version: 2, address, site }])
+  expect(signed.map((one) => one.includes(`URI: ${url}\n`))).toEqual([isNamed])
+  expect(signed.join()).not.toContain('oracle.example')
 })

@@ -1,4 +1,5 @@
 import { signInText } from '../../protocol/deploy/sign-in-text'
+import { isSameSite, siteOf } from '../../protocol/deploy/site'
 import { ApiError } from './api-error'
 import { OPERATIONS } from './operations.gen'
 import type { ClientOptions, Send } from './transport'
@@ -10,7 +11,7 @@ const MAX_CLOCK_SKEW_MS = 60 * MINUTE_MS
 const TEXT_VERSIONS = { secrets: 2, runs: 3, publishing: 4, status_pages: 5 } as const
 
 /** Makes `send` open an owner session before its first call, and again when the session ends. Concurrent calls share one sign-in. */
-export function withOwnerSession(send: Send, { owner, ownerScope = 'secrets' }: ClientOptions): Send {
+export function withOwnerSession(send: Send, { url, owner, ownerScope = 'secrets' }: ClientOptions): Send {
   if (!owner) return send
   if (!Object.hasOwn(TEXT_VERSIONS, ownerScope)) throw new TypeError(`ownerScope must be one of ${Object.keys(TEXT_VERSIONS).join(', ')}.`)
   let renewAtMs = 0
@@ -18,7 +19,7 @@ export function withOwnerSession(send: Send, { owner, ownerScope = 'secrets' }: 
 
   const open = async () => {
     const startMs = Date.now()
-    await signIn(send, owner, TEXT_VERSIONS[ownerScope])
+    await signIn(send, owner, TEXT_VERSIONS[ownerScope], siteOf(String(url)))
     renewAtMs = startMs + SESSION_MS - MINUTE_MS
   }
 
@@ -45,9 +46,14 @@ export function withOwnerSession(send: Send, { owner, ownerScope = 'secrets' }: 
   }
 }
 
-async function signIn(send: Send, owner: NonNullable<ClientOptions['owner']>, version: 2 | 3 | 4 | 5): Promise<void> {
+async function signIn(
+  send: Send,
+  owner: NonNullable<ClientOptions['owner']>,
+  version: 2 | 3 | 4 | 5,
+  origin: string | undefined,
+): Promise<void> {
   const { address } = owner
-  const [{ instance }, { key, nowMs }] = await Promise.all([
+  const [{ instance }, { key, nowMs, signInSite }] = await Promise.all([
     send(OPERATIONS.getHealth),
     send(OPERATIONS.getOwner, { params: { key: address } }),
   ])
@@ -61,9 +67,13 @@ async function signIn(send: Send, owner: NonNullable<ClientOptions['owner']>, ve
       remedy: 'Correct the clock that is wrong.',
     })
   const expiryMs = Math.ceil((nowMs + SESSION_MS) / MINUTE_MS) * MINUTE_MS
-  const signed = await owner.sign(new TextEncoder().encode(`<Bytes>${signInText(version, address, instance, expiryMs)}</Bytes>`))
+  // The text names only the site that this client calls, so that a server cannot obtain a text that names another. It names none for an
+  // installation that expects another site, or that is of 0.5.0 and reports none.
+  const isSiteAccepted = origin !== undefined && typeof signInSite === 'string' && isSameSite(origin, signInSite)
+  const text = { version, address, ...(isSiteAccepted && { site: { origin, issuedMs: nowMs } }) }
+  const signed = await owner.sign(new TextEncoder().encode(`<Bytes>${signInText(text, instance, expiryMs)}</Bytes>`))
   const signature = typeof signed === 'string' ? signed : `0x${Array.from(signed, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
-  await send(OPERATIONS.openOwnerSession, { body: { signIn: { instance, owner: key, expiryMs, text: { version, address } }, signature } })
+  await send(OPERATIONS.openOwnerSession, { body: { signIn: { instance, owner: key, expiryMs, text }, signature } })
 }
 
 /** Aborting one call must not fail the others that wait for the same sign-in. */

@@ -14,8 +14,8 @@ export const variableTables: Record<string, Record<string, [description: string,
       'the setting on the Admin page',
     ],
     PHAT_PUBLIC_URL: [
-      'The URL at which users open the app. Links in [alerts](deployment-health.md#add-an-alert-channel) start with this URL. Set the variable for the engine.',
-      'the URL at which the alert channel was saved',
+      'The URL at which users open the app. A wallet’s [sign-in](trust.md#sign-ins-and-look-alike-sites) names this site, and links in [alerts](deployment-health.md#add-an-alert-channel) start with this URL. Set the same value for every engine and web app.',
+      'the address of each sign-in, and the URL at which the alert channel was saved',
     ],
     PHAT_ACCESS_TOKEN: [
       'A secret of at least 16 characters that grants admin access. When it is set, everybody must [sign in](install.md#team-and-accounts).',

@@ -62,7 +62,7 @@ export const ownerCodes: CodeGroup = {
     },
     act_foreign: {
       title: 'Wrong installation or owner',
-      cause: 'The signed text names another installation, or the deployment belongs to another key.',
+      cause: 'The signed text names another installation or site, or the deployment belongs to another key.',
       remedy: 'Sign on the installation that will run the deployment, with the account that deployed it.',
     },
     act_replayed: {

@@ -1,6 +1,7 @@
 import { getAddress, isAddress, stringToHex } from 'viem'
 import * as z from 'zod'
 import { Fault } from '@/bricks/kit'
+import { walletChainIdSchema } from '@/engine/core'
 import type { WalletAccount } from '../account'
 import { accountOf } from '../account-of'
 import { refusedByWallet } from '../connection-fault'
@@ -11,6 +12,8 @@ import { EVM_CODES, evmCodeOf, evmFault, unverifiableSignature } from './evm-fau
 /** How long to wait for a wallet of an earlier visit, which may announce itself after the page has loaded. */
 const APPEAR_WITHIN_MS = 1_000
 const POLL_INTERVAL_MS = 50
+/** A locked wallet may leave a request unanswered until the user opens it. */
+const CHAIN_ID_TIMEOUT_MS = 2_000
 
 /** Lists the wallets that answer an EIP-6963 request at once, with the browser’s default wallet first, or else `window.ethereum`. */
 export function listEvmWallets(): FoundEvmWallet[] {
@@ -77,6 +80,14 @@ export async function personalSign(wallet: EvmWallet, address: string, text: str
   } catch (error) {
     throw evmFault(error)
   }
+}
+
+/** Returns the wallet’s current chain, or undefined if it does not say. A wallet that fails here reports why when it is asked to sign. */
+export async function readEvmChainId(source: string): Promise<number | undefined> {
+  const { provider } = await findEvmWallet(source)
+  const timeout = new Promise((resolve) => setTimeout(resolve, CHAIN_ID_TIMEOUT_MS))
+  const reply = await Promise.race([provider.request({ method: 'eth_chainId' }), timeout]).catch(() => undefined)
+  return walletChainIdSchema.safeParse(Number(reply)).data
 }
 
 /** Requests a signature from the account’s Ethereum wallet. */

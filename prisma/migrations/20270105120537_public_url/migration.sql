@@ -1,0 +1,2 @@
+-- installation only
+ALTER TABLE "instance" ADD COLUMN "public_url" TEXT;
