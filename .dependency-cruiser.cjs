@@ -187,7 +187,7 @@ module.exports = {
       to: {
         path: '^(engine|bricks)/',
         pathNot:
-          '^engine/(core|server|workflow/source/index|analysis/consequences/index|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
+          '^engine/(core|server|workflow/source/index|analysis/consequences/index|protocol/record/statuses|sdk/to-typescript|host/telemetry/index|adapters/prisma/(shared-transaction|outage))\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
       },
     },
     {

@@ -76,13 +76,15 @@ export class Fault extends Error {
   }
 
   /**
-   * Converts any thrown value to a Fault. Other errors get the code `internal`, with the original as `cause`.
+   * Converts any thrown value to a Fault. An error that carries one as `asFault` becomes that. Other errors get the code `internal`, with
+   * the original as `cause`.
    *
    * @example
    * Fault.from(new Error('Oops')).code // => 'internal'
    */
   static from(error: unknown): Fault {
     if (error instanceof Fault) return error
+    if (error instanceof Error && 'asFault' in error && error.asFault instanceof Fault) return error.asFault
     const message = error instanceof Error ? error.message : String(error)
     return new Fault('internal', message, {
       remedy: 'This is a bug in a brick or the engine. Report it with the run’s evidence.',

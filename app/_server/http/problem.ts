@@ -2,8 +2,8 @@ import { inspect } from 'node:util'
 import { PROBLEM_TYPE, type Problem } from '@/app/_schemas'
 import { withBasePath } from '@/app/_ui/base-path'
 import { Fault } from '@/bricks/kit'
+import { databaseOutageOf } from '@/engine/adapters/prisma/outage'
 import { log } from '@/engine/host/telemetry'
-import { databaseOutageOf } from './database-outage'
 import { addRequestFacts, requestFacts } from './request-facts'
 
 /** The HTTP status of each error code. A code that is not listed indicates a bug, and gets 500. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { inspect } from 'node:util'
+import { databaseOutageOf } from '@/engine/adapters/prisma/outage'
 import { log } from '@/engine/host/telemetry'
-import { databaseOutageOf } from '../http/database-outage'
 import { problemResponse, Refusal } from '../http/problem'
 import type { RouteContext } from '../routing/handle'
 import { findPage, type PublishedPage } from './find-page'

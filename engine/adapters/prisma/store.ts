@@ -6,6 +6,7 @@ import { hex } from './column-schemas'
 import { type DatabaseProblem, openHealthCheck } from './health-check'
 import { createLeaderLocks, type LeaderLock } from './leader-lock'
 import { createListener } from './listen'
+import { explainingOutages } from './outage'
 import { type Pool, sharedOrOwnPool } from './pool'
 import { type Claims, ENGINE_LOCK, joinEngines } from './queries/claim-runs'
 import { createFenceStore, type FenceStore } from './recovery/fence-store'
@@ -193,7 +194,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
   const lockSession = createSession(databaseUrl, { holdsLocks: true })
   const listenSession = pool ? lockSession : createSession(databaseUrl, { holdsLocks: false })
   let closing: Promise<unknown> | undefined
-  return {
+  return explainingOutages<Store>({
     ...monitor,
     ...createRunStore(db, sql),
     ...createQueueStore(db, sql),
@@ -272,5 +273,5 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
       closing ??= Promise.all([db.$disconnect().then(main.close), sql.close(), healthCheck.close(), lockSession.close(), monitor.close()])
       await closing
     },
-  }
+  })
 }

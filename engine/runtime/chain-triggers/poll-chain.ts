@@ -42,6 +42,11 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
   let cursors = new Map<Hex, ChainCursor>()
   let isLoaded = false
   let writtenMs = 0
+  /**
+   * The batch whose write has failed, and may have been committed. It is repeated before the next step, because a later look at a threshold
+   * could find the same crossing under another name.
+   */
+  let unconfirmed: readonly Change[] | undefined
 
   async function load() {
     isLoaded = true
@@ -110,17 +115,26 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
     return { stepped, failures }
   }
 
-  async function saveChanges(changes: readonly Change[]) {
-    const isFlushDue = deps.clock.monotonicMs() - writtenMs > WRITE_EVERY_MS
-    if (isFlushDue) writtenMs = deps.clock.monotonicMs()
-    const move = ({ deployment, moved }: Change) => Object.assign(cursors.get(deployment) ?? {}, moved)
-    const written = new Set(changes.filter((change) => isFlushDue || mustSaveNow(change, cursors.get(change.deployment))))
-    for (const change of changes) if (!written.has(change)) move(change)
-    for (const batch of inBatches([...written])) {
+  const move = ({ deployment, moved }: Change) => Object.assign(cursors.get(deployment) ?? {}, moved)
+
+  async function saveBatch(batch: readonly Change[]) {
+    unconfirmed = undefined
+    try {
       const saved = new Set(await deps.store.enqueueSightings(batch))
       for (const change of batch) if (saved.has(change.deployment)) move(change)
       if (saved.size < batch.length) isLoaded = false
+    } catch (error) {
+      if (Fault.from(error).code === 'database_down') unconfirmed = batch
+      throw error
     }
+  }
+
+  async function saveChanges(changes: readonly Change[]) {
+    const isFlushDue = deps.clock.monotonicMs() - writtenMs > WRITE_EVERY_MS
+    if (isFlushDue) writtenMs = deps.clock.monotonicMs()
+    const written = new Set(changes.filter((change) => isFlushDue || mustSaveNow(change, cursors.get(change.deployment))))
+    for (const change of changes) if (!written.has(change)) move(change)
+    for (const batch of inBatches([...written])) await saveBatch(batch)
   }
 
   return {
@@ -128,6 +142,7 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
       isLoaded = false
     },
     async pollOnce(full, problems) {
+      if (unconfirmed) await saveBatch(unconfirmed)
       if (!isLoaded) await load()
       const nowMs = deps.clock.nowMs()
       const due = [...cursors.values()].filter(

@@ -51,7 +51,8 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     }
     return { ...loaded, run: { ...loaded.run, prepared } }
   } catch (error) {
-    if (!(error instanceof Fault)) throw error
+    // An outage of the database says nothing about the run, so the run queue retries it.
+    if (!(error instanceof Fault) || error.code === 'database_down') throw error
     // The run queue retries a drawn committee’s run after other transient faults.
     if (error.retry && !operatorsOf(due.terms) && !['account_opening', 'state_reserved', 'state_unavailable'].includes(error.code))
       throw error

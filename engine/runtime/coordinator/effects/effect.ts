@@ -7,6 +7,7 @@ import { isOperator, type WorkerCard } from '../../../protocol/committee/committ
 import { MAX_EFFECT_AGE_MS, MAX_RETRYING_EFFECTS, OVERFLOW_RETRY_WINDOW_MS } from '../../../protocol/record/effect-limits'
 import type { NewRunEvent } from '../../../protocol/record/events'
 import { hasOnlyEffectsLeft } from '../../../protocol/record/run-status'
+import { createLruCachePerDeps } from '../../async/lru-cache'
 import { nextAttemptMs } from '../../async/retry-schedule'
 import type { RuntimeDeps } from '../../deps'
 import { advanceRun } from '../../runs/advance'
@@ -69,7 +70,8 @@ export async function attemptDueEffects(deps: RuntimeDeps, loaded: AttestedRun, 
     pending.map(async (row) => {
       if (!isDue(row)) return row.nextMs
       const ahead = row.tries === 0 ? await countRunsAhead(deps, loaded, row.step) : 0
-      return ahead > 0 ? deps.clock.nowMs() + ahead * TURN_MS : saveAttempt(deps, loaded, await attempt(deps, loaded, row))
+      if (ahead > 0) return deps.clock.nowMs() + ahead * TURN_MS
+      return attemptAndSave(deps, loaded, row, (result) => saveAttempt(deps, loaded, result))
     }),
   )
   const left = times.filter((time) => time !== null)
@@ -97,13 +99,14 @@ export async function performSingleEffect(deps: RuntimeDeps, loaded: AttestedRun
     failingSinceMs: null,
     recipients: null,
   }
-  const result = await attempt(deps, loaded, row)
-  if (result?.effect.status === 'done') {
-    const { effect, event } = result
-    if (await finishByEffects(deps, loaded, outcome, [{ ...row, ...effect }], { effects: [effect], events: [event] })) return true
-  }
-  await saveAttempt(deps, loaded, result)
-  return false
+  return attemptAndSave(deps, loaded, row, async (result) => {
+    if (result?.effect.status === 'done') {
+      const { effect, event } = result
+      if (await finishByEffects(deps, loaded, outcome, [{ ...row, ...effect }], { effects: [effect], events: [event] })) return true
+    }
+    await saveAttempt(deps, loaded, result)
+    return false
+  })
 }
 
 /** What an attempt needs to know of the earlier ones. */
@@ -113,6 +116,27 @@ type AttemptedEffect = Omit<EffectRecord, 'status' | 'updatedMs'>
 interface Attempt {
   effect: EffectChange
   event: NewRunEvent
+}
+
+const unsavedSuccesses = createLruCachePerDeps<Attempt>(1_000)
+
+/**
+ * Attempts an effect, and hands the result to `save`. A success that could not be saved is kept for the run’s retry, which would otherwise
+ * send the message again for as long as the database reads but does not commit.
+ */
+async function attemptAndSave<Saved>(
+  deps: RuntimeDeps,
+  loaded: AttestedRun,
+  row: AttemptedEffect,
+  save: (result: Attempt | null) => Promise<Saved>,
+): Promise<Saved> {
+  const unsaved = unsavedSuccesses(deps)
+  const key = `${loaded.run.id}/${row.step}`
+  const result = unsaved.get(key) ?? (await attempt(deps, loaded, row))
+  if (result?.effect.status === 'done') unsaved.set(key, result)
+  const saved = await save(result)
+  unsaved.delete(key)
+  return saved
 }
 
 /** Stores the result of an attempt. Returns the time of the next retry, or null if the effect is done or given up. */

@@ -1,4 +1,4 @@
-import { Fault } from '@/bricks/kit'
+import { Fault } from '../../../bricks/kit'
 
 /** Transient database errors, recognised by SQLSTATE, Prisma error code, system error code or message. */
 const OUTAGES: readonly { code: RegExp; message?: RegExp; problem: string; mayHaveCommitted?: true }[] = [
@@ -15,7 +15,7 @@ const OUTAGES: readonly { code: RegExp; message?: RegExp; problem: string; mayHa
   {
     code: /^(08\w{3}|57P0[125]|25P0[34]|P100[128]|P1017|ECONN(REFUSED|RESET)|ENOTFOUND|EAI_AGAIN|EPIPE|ETIMEDOUT|E(HOST|NET)UNREACH)$/,
     message:
-      /ECONNREFUSED|ECONNRESET|ENOTFOUND|EPIPE|DatabaseNotReachable|Can't reach database|Connection terminated|No database answers|is not queryable|Query read timeout|expired transaction/,
+      /ECONNREFUSED|ECONNRESET|ENOTFOUND|EPIPE|DatabaseNotReachable|Can't reach database|Connection terminated|No database answers|is not queryable|Query read timeout|^timeout expired$|expired transaction/,
     problem: 'The database is not responding.',
     mayHaveCommitted: true,
   },
@@ -50,4 +50,26 @@ export function databaseOutageOf(error: unknown): Fault | undefined {
     retry: true,
     cause: error,
   })
+}
+
+/**
+ * Wraps a store so that `Fault.from` reports its outages as the retryable `database_down`, whichever client met them. Prisma's errors are
+ * still thrown as they are, because many callers take a thrown `Fault` for the failure of a chain, and go on without its result.
+ */
+export function explainingOutages<Store extends object>(store: Store): Store {
+  const wrap = (method: (...args: unknown[]) => unknown) =>
+    function (this: unknown, ...args: unknown[]) {
+      const result = method.apply(this, args)
+      return isThenable(result) ? result.then(undefined, rethrowExplained) : result
+    }
+  return Object.fromEntries(Object.entries(store).map(([name, method]) => [name, wrap(method)])) as Store
+}
+
+// Prisma's promises are not instances of `Promise`.
+const isThenable = (value: unknown): value is PromiseLike<unknown> => typeof value === 'object' && value !== null && 'then' in value
+
+function rethrowExplained(error: unknown): never {
+  const fault = error instanceof Fault ? undefined : databaseOutageOf(error)
+  if (fault) Object.defineProperty(error, 'asFault', { value: fault, configurable: true })
+  throw error
 }
