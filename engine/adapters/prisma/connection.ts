@@ -17,6 +17,7 @@ const SESSION_SETTINGS_SQL = `set tcp_keepalives_idle = 15; set tcp_keepalives_i
 const POOLED_SETTINGS_SQL = `set idle_in_transaction_session_timeout = '30s'`
 
 const KEEPALIVE_AFTER_MS = 15_000
+const INSUFFICIENT_PRIVILEGE = '42501'
 
 /** The message is the one that `pg` uses for its own `query_timeout`. */
 const TIMEOUT_MESSAGE = 'Query read timeout'
@@ -63,6 +64,14 @@ export class Connection extends Client implements WatchedConnection {
     return Reflect.get(this, 'readyForQuery') === false
   }
 
+  get isSilent(): boolean {
+    return this.#silence.sinceBytes === this.#bytesTransferred
+  }
+
+  get #bytesTransferred(): number {
+    return this.#socket.bytesRead + this.#socket.bytesWritten
+  }
+
   get isReading(): boolean {
     return !this.#socket.isPaused()
   }
@@ -77,9 +86,13 @@ export class Connection extends Client implements WatchedConnection {
     this.use = use
     this.timeoutMs = Math.min(timeoutMs, POOLER_WAIT_MS)
     const settings = use === 'unpooled' ? SESSION_SETTINGS_SQL : `${SESSION_SETTINGS_SQL}; ${POOLED_SETTINGS_SQL}`
-    const results = [await this.query<{ backend: string }>(`${settings}; ${IDENTIFY_BACKEND_SQL}`)].flat()
+    const answer = await this.query<{ backend: string }>(`${settings}; ${IDENTIFY_BACKEND_SQL}`).catch((error) => {
+      // A hardened server may forbid reading its processes. The connection then relies on its timeout and on TCP keepalives.
+      if (error.code !== INSUFFICIENT_PRIVILEGE) throw error
+      return this.query<{ backend: string }>(settings)
+    })
     this.timeoutMs = timeoutMs
-    this.backend = results.at(-1)?.rows[0]?.backend
+    this.backend = [answer].flat().at(-1)?.rows[0]?.backend
     this.once('end', watchConnection(this.#databaseUrl, this))
   }
 
@@ -100,9 +113,8 @@ export class Connection extends Client implements WatchedConnection {
 
   /** Counts intervals instead of reading the clock, so that time in which this process did not run is not held against the server. */
   #countSilence(): number {
-    const bytes = this.#socket.bytesRead + this.#socket.bytesWritten
-    const earlierMs = bytes === this.#silence.sinceBytes ? this.#silence.ms : 0
-    this.#silence = { sinceBytes: bytes, ms: earlierMs + this.#checkIntervalMs }
+    const earlierMs = this.isSilent ? this.#silence.ms : 0
+    this.#silence = { sinceBytes: this.#bytesTransferred, ms: earlierMs + this.#checkIntervalMs }
     return this.#silence.ms
   }
 

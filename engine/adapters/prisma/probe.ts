@@ -6,6 +6,10 @@ import type { Client } from 'pg'
 /** A query that has had no answer for this long starts a probe, and so does each further interval. */
 export const PROBE_AFTER_MS = 5_000
 const PROBE_LOGIN_TIMEOUT_MS = 10_000
+/** A login's timeout that fires later than this shows that the process was suspended, and could not have completed the login. */
+const MAX_TIMER_DELAY_MS = 1_000
+/** The errors of a login that say nothing about open connections: those of name resolution, of certificates, and of this machine. */
+const UNRELATED_CODES = /^(ENOTFOUND|EAI_\w+|E[MN]FILE|EADDRNOTAVAIL|ENOENT|EACCES)$|CERT|TLS|SSL|SIGNATURE/
 
 /** What the probe needs of a connection. */
 export interface WatchedConnection {
@@ -15,6 +19,8 @@ export interface WatchedConnection {
   readonly use: 'unpooled' | 'idle' | 'acquired'
   /** Whether a query waits for its answer. */
   readonly isWaiting: boolean
+  /** Whether nothing has been sent or received for a whole interval. A younger query may still be on its way to the server. */
+  readonly isSilent: boolean
   /** False while backpressure keeps the client from reading an answer, as when a backup writes to a slow disk. */
   readonly isReading: boolean
   readonly bytesRead: number
@@ -32,13 +38,13 @@ const LIST_BACKENDS_SQL = `select ${BACKEND} as backend,
 
 /** The state of one connection at the end of a probe. */
 export interface ProbedConnection extends Pick<WatchedConnection, 'backend' | 'use'> {
-  /** Whether it has waited for an answer throughout the probe, without receiving a byte. */
+  /** Whether it has waited for an answer for a whole interval and throughout the probe, without receiving a byte. */
   isUnanswered: boolean
   /** Whether it has received anything during the probe. */
   hasReceived: boolean
 }
 
-/** The server's processes, or why there is no list: the server refused or queued the probe, or did not respond to its login at all. */
+/** The server's processes, or why there is no list. Only a server that did not respond to the login at all is `unreachable`. */
 export type ProbeAnswer = { backend: string; isIdle: boolean | null }[] | 'inconclusive' | 'unreachable'
 
 /** Returns the connections to discard after a probe. A query on which the server is still working keeps its connection. */
@@ -93,7 +99,7 @@ async function probe(databaseUrl: string, open: OpenProbe): Promise<void> {
     .filter(({ connection }) => watched.get(databaseUrl)?.has(connection))
     .map(({ connection, bytesRead, wasWaiting }) => {
       const hasReceived = connection.bytesRead > bytesRead
-      const isUnanswered = wasWaiting && connection.isWaiting && !hasReceived
+      const isUnanswered = wasWaiting && connection.isWaiting && connection.isSilent && !hasReceived
       return { connection, backend: connection.backend, use: connection.use, hasReceived, isUnanswered }
     })
   for (const { connection } of selectDeadConnections(probed, answer))
@@ -103,6 +109,7 @@ async function probe(databaseUrl: string, open: OpenProbe): Promise<void> {
 async function askServer(connectionString: string, open: OpenProbe): Promise<ProbeAnswer> {
   let client: Client | undefined
   let isLoggedIn = false
+  const startMs = performance.now()
   try {
     client = open({ connectionString, connectionTimeoutMillis: PROBE_LOGIN_TIMEOUT_MS, timeoutMs: PROBE_AFTER_MS })
     await client.connect()
@@ -110,7 +117,9 @@ async function askServer(connectionString: string, open: OpenProbe): Promise<Pro
     return (await client.query(LIST_BACKENDS_SQL)).rows
   } catch (error) {
     const isErrorOfServer = error instanceof Error && 'severity' in error
-    return isLoggedIn || isErrorOfServer ? 'inconclusive' : 'unreachable'
+    const isUnrelated = error instanceof Error && 'code' in error && UNRELATED_CODES.test(String(error.code))
+    const wasSuspended = performance.now() - startMs > PROBE_LOGIN_TIMEOUT_MS + MAX_TIMER_DELAY_MS
+    return isLoggedIn || isErrorOfServer || isUnrelated || wasSuspended ? 'inconclusive' : 'unreachable'
   } finally {
     void client?.end()
   }

@@ -1,5 +1,9 @@
+import { rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, test } from 'vitest'
+import { Fault } from '../../../bricks/kit'
 import { openDatabase } from './client'
 import { connect } from './connect'
 import { isQueryTimeout } from './connection'
@@ -8,6 +12,7 @@ import { openPool, openSharedPool } from './pool'
 import { startRelay } from './relay.fixture'
 import { createSession } from './session'
 import { openSql } from './sql'
+import { createStore } from './store'
 import { createTestDatabase } from './test-database'
 
 const DISCARDED = 'no longer answers'
@@ -109,6 +114,43 @@ describe.concurrent('connections that go silent', { timeout: 120_000 }, () => {
     await pool.end()
   })
 
+  test('a query that is still on its way to the server survives the probe of another', async (context) => {
+    const { relay } = await openLab(context)
+    const [slow, delayed] = [await connect(relay.url), await connect(relay.url)]
+    const sleeping = slow.query('select pg_sleep(8)')
+    await sleep(4_500)
+    relay.onNext('delayed', () => sleep(3_000))
+    await context.expect(delayed.query('select 1 as delayed')).resolves.toMatchObject({ rowCount: 1 })
+    await sleeping
+    await Promise.all([slow.end(), delayed.end()])
+  })
+
+  test('a probe that fails on this machine leaves a slow query alone', async (context) => {
+    const { relay } = await openLab(context)
+    const certificate = path.join(tmpdir(), `phat-${crypto.randomUUID()}.pem`)
+    await writeFile(certificate, '')
+    const pool = openPool(`${relay.url}?sslmode=disable&sslrootcert=${certificate}`, { max: 1 })
+    await fill(pool, 1).finally(() => rm(certificate))
+    await context.expect(pool.query('select pg_sleep(6)')).resolves.toMatchObject({ rowCount: 1 })
+    await pool.end()
+  })
+
+  test('a role that may not read the server’s processes can connect', async (context) => {
+    const { relay, direct } = await openLab(context)
+    await direct.query('revoke execute on function pg_stat_get_activity from public')
+    const client = await connect(`${relay.url}?options=-c%20role%3Dpg_signal_backend`)
+    await context.expect(client.query('select from pg_stat_activity')).rejects.toMatchObject({ code: '42501' })
+    await client.end()
+  })
+
+  test('a login that times out is an outage', async (context) => {
+    const { relay } = await openLab(context)
+    relay.setReachable(false)
+    const store = createStore(relay.url)
+    await context.expect(store.instance().catch(Fault.from)).resolves.toMatchObject({ code: 'database_down', retry: true })
+    await store.close()
+  })
+
   test('a listener notices without any query of its own, and listens again', async (context) => {
     const { expect } = context
     const { relay, direct } = await openLab(context)
@@ -150,4 +192,17 @@ describe.concurrent('connections that go silent', { timeout: 120_000 }, () => {
     context.expect((await pool.query('select n from note')).rows).toEqual([])
     await pool.end()
   })
+})
+
+test('a process that is suspended during a probe’s login keeps its connections', { timeout: 120_000 }, async (context) => {
+  const { relay, direct } = await openLab(context)
+  const pool = openPool(relay.url, { max: 1 })
+  await fill(pool, 1)
+  await direct.query('begin; lock table note')
+  const waiting = pool.query('insert into note values (1)')
+  await new Promise((resume) =>
+    relay.onNext('database', () => resume(Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 11_500))),
+  )
+  await Promise.all([sleep(500).then(() => direct.query('commit')), context.expect(waiting).resolves.toMatchObject({ rowCount: 1 })])
+  await pool.end()
 })
