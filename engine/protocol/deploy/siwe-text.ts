@@ -23,7 +23,7 @@ export const isEthereumAddress = (address: string): address is `0x${string}` => 
 
 /**
  * Builds a Sign-In with Ethereum text (EIP-4361), whose site a wallet compares with the page that asks for the signature. MetaMask shows a
- * text that it cannot parse without that check, and it cannot parse a scheme before the domain.
+ * text that it cannot parse without that check. The domain has no scheme, because a server behind a proxy may not know its own.
  */
 export function siweText({ site, address, chainId = DEFAULT_CHAIN_ID, statement, nonce, issuedMs, expiryMs }: SiweFields): string {
   const text = createSiweMessage({
