@@ -1,6 +1,12 @@
 import { bricks } from '../../../bricks'
 import { FEATURES } from '../../protocol/deploy/features'
-import { CATCH_UP_FEATURE, IN_ENCLAVE_FEATURE, PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../protocol/deploy/node-features'
+import {
+  CATCH_UP_FEATURE,
+  FAILED_EVENTS_FEATURE,
+  IN_ENCLAVE_FEATURE,
+  PENDING_WRITES_FEATURE,
+  QUEUES_FEATURE,
+} from '../../protocol/deploy/node-features'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { OWN_RUNTIME } from '../../runtime/own-runtime'
@@ -26,6 +32,7 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
         QUEUES_FEATURE,
         PENDING_WRITES_FEATURE,
         CATCH_UP_FEATURE,
+        FAILED_EVENTS_FEATURE,
         ...FEATURES.map(({ name }) => name),
         ...(act.terms.enclave ? [IN_ENCLAVE_FEATURE] : []),
       ],

@@ -102,7 +102,7 @@ safe checks on chain what Safes have granted to the deployment, and exits with 1
 With --out, it writes the files for Safe’s Transaction Builder that apply: setup, move, revoke or approvals. It first checks them against the signed version.
 payments lists the payments from Safes with their totals, or with --out, writes them as CSV. It exits with 1 if the statement is incomplete, but not merely because its period has not ended. With --json, it prints {ok, id, payments, totals, counts, gaps}.
 items prints the queue and the open items. An open item is work that was accepted but not carried out.
-retry asks the committee to sign a contract call again, after its report expired undelivered, and first prints its values on standard error. For a list that came from a source, it starts a run that reads the list again. It also retries a chain event whose state was pruned, and pays a missed payday.
+retry asks the committee to sign a contract call again, after its report expired undelivered, and first prints its values on standard error. For a list that came from a source, it starts a run that reads the list again. It also retries a chain event for which no report was signed, and pays a missed payday.
 dismiss closes items permanently without carrying them out. It does not revoke a report that is still valid.
 resume-calls prints the unknown calls that have put the deployment’s calls on hold, and what the next call would be. With --item, it lifts the hold.
 
@@ -204,7 +204,10 @@ The installation may have withheld an approved version from the nodes. If that v
     if (action === 'release') return (await import('../deploying/release-values')).releaseValues(remote.client, signer, selected, values)
     if (action === 'run' || action === 'retry') {
       const item = choice && 'item' in choice ? await findOpenItem(remote.client, id, choice.item) : undefined
-      if (item && !item.canRetry) throw new Fault('retry_refused', 'This item cannot be signed again.', { remedy: item.remedy })
+      if (item && !item.canRetry) {
+        const message = item.slot < 0 ? 'This item cannot be retried.' : 'This item cannot be signed again.'
+        throw new Fault('retry_refused', message, { remedy: item.remedy })
+      }
       if (item && item.slot >= 0) await printRetryPreview(remote.client, id, item)
       const call = item && {
         run: item.runId,

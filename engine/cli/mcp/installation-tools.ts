@@ -1,5 +1,6 @@
 import type { McpServer } from '@modelcontextprotocol/server'
 import * as z from 'zod'
+import type { ReplyOf } from '../../sdk/client'
 import { withoutFixes } from '../../sdk/run/compile'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
@@ -16,6 +17,7 @@ import { completeWorkflow, workflowInput } from './workflow-input'
 const readOnly = { readOnlyHint: true, openWorldHint: false }
 const workflowId = z.string().regex(/^[a-z0-9]{8,40}$/)
 const hexId = z.string().regex(/^0x[0-9a-f]{64}$/)
+const MAX_ITEMS = 200
 const FAILURES = ['failed', 'refused', 'partly_settled'] as const
 
 /** Registers the tools that read from an installation or save to it. */
@@ -78,7 +80,7 @@ export function registerInstallationTools(server: McpServer, installation: Insta
     'explain_run',
     {
       description:
-        'Explains why a run of a deployment failed: which bricks failed at how many workers, which deliveries reverted, and what to do. With `deployment`, `findings` lists what is wrong with it now, even if no run failed.',
+        'Explains why a run of a deployment failed: which bricks failed at how many workers, which deliveries reverted, and what to do. `retry` is there if the owner can retry its chain event. With `deployment`, `findings` lists what is wrong with it now, even if no run failed.',
       inputSchema: z.strictObject({
         run: hexId.optional().describe('Defaults to the newest run that failed, was refused or settled only partly.'),
         deployment: hexId.optional().describe('Limits that search to one deployment.'),
@@ -91,7 +93,8 @@ export function registerInstallationTools(server: McpServer, installation: Insta
         const id = run ?? (await newestFailure(client, deployment))
         const current = deployment === undefined ? {} : await currentFindings(client, url, deployment)
         if (id === undefined) return { ...current, message: 'No stored run has failed, been refused or settled only partly.' }
-        return { ...current, ...explainRun(await client.getRun({ params: { id } })), url: `${url}/runs/${id}` }
+        const found = await client.getRun({ params: { id } })
+        return { ...current, ...explainRun(found), ...(await offeredRetry(client, url, found)), url: `${url}/runs/${id}` }
       }),
   )
 }
@@ -103,6 +106,19 @@ async function currentFindings(client: Installation['client'], url: string, id: 
     return { findings: deployment.findings && cardsOf(deployment, url) }
   } catch (error) {
     return { findingsError: error instanceof Error ? error.message : String(error) }
+  }
+}
+
+/** Tells where the owner retries a run’s event, if it is among the newest open items. That needs the owner’s signature, so no tool does it. */
+async function offeredRetry(client: Installation['client'], url: string, { id, number, deploymentId }: ReplyOf<'getRun'>) {
+  try {
+    const { items } = await client.listOpenItems({ params: { id: deploymentId }, query: { limit: MAX_ITEMS } })
+    const item = items.find(({ runId, slot }) => runId === id && slot < 0)
+    if (!item?.canRetry || item.paydayMs !== undefined) return {}
+    const command = `phat deployments retry ${deploymentId} --item ${number} --key-file KEY`
+    return { retry: { url: `${url}/deployments/${deploymentId}`, command } }
+  } catch (error) {
+    return { retryError: error instanceof Error ? error.message : String(error) }
   }
 }
 

@@ -15,6 +15,7 @@ export interface Installation {
     | 'getRun'
     | 'listChains'
     | 'getDeployment'
+    | 'listOpenItems'
     | 'quote'
     | 'compile'
     | 'listNodeOperators'

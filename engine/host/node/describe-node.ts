@@ -6,6 +6,7 @@ import {
   BLOCK_TIME_FEATURE,
   CALL_ONLY_CHAINS_FEATURE,
   CATCH_UP_FEATURE,
+  FAILED_EVENTS_FEATURE,
   IN_ENCLAVE_FEATURE,
   PENDING_WRITES_FEATURE,
   QUEUES_FEATURE,
@@ -48,6 +49,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
       PENDING_WRITES_FEATURE,
       BLOCK_TIME_FEATURE,
       CATCH_UP_FEATURE,
+      FAILED_EVENTS_FEATURE,
       ...FEATURES.map(({ name }) => name),
     ],
   }

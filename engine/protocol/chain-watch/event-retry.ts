@@ -1,5 +1,5 @@
-// An event whose state is pruned is retried in a new run, because a member observes each run only once. That run has the same input, and
-// carries the owner’s `retry` act for the trigger’s slot. Members sign only one run for each event, whatever its key.
+// An event for which no report was signed is retried in a new run, because a member observes each run only once. That run has the same
+// input, and carries the owner’s `retry` act for the trigger’s slot. Members answer each event in only one run, whatever its key.
 
 import type { OwnerAct, RetryAct } from '../deploy/act'
 
@@ -12,6 +12,9 @@ export const MAX_EVENT_RETRY_AGE_MS = EVENT_RETRY_DAYS * 86_400_000
 
 export const ARCHIVE_REMEDY = `Add an archive node on the Chains page, or have the deployment’s operators add one to their nodes. Then retry the open item, within ${EVENT_RETRY_DAYS} days of the event. It runs after the events that followed it.`
 
+/** What an owner does about an event whose retry is refused. */
+export const BY_HAND_REMEDY = 'If its work is still missing, do it another way. Then dismiss the item.'
+
 const SUFFIX = /:retry([1-9]\d{0,8})$/
 
 /** Whether an act retries an event. */
@@ -20,6 +23,9 @@ export const retriesEvent = (act: OwnerAct | undefined): act is RetryAct & { slo
 
 /** Returns the trigger key of an event’s first run. */
 export const firstAttemptKey = (key: string): string => key.replace(SUFFIX, '')
+
+/** Returns the part of a trigger key that all runs of an event share, including its retries and the run that an upgrade has queued again. */
+export const eventKeyOf = (key: string): string => firstAttemptKey(key).replace(/:v\d+$/, '')
 
 const attemptOf = (key: string): number => Number(SUFFIX.exec(key)?.[1] ?? 0)
 

@@ -169,7 +169,7 @@ export const transferActSchema = z.strictObject({
 
 /**
  * Asks the committee to sign the call in `slot` of `run` again, after it has expired undelivered. With the slot -1, it retries the chain
- * event of `run`, whose state was pruned. Like `run`, it starts a run.
+ * event of `run`, for which no report was signed. Like `run`, it starts a run.
  */
 export const retryActSchema = z.strictObject({
   action: z.literal('retry'),

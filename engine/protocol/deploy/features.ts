@@ -56,7 +56,7 @@ export const FEED_GROUPS: Feature = {
   format: 6,
 }
 
-/** The owner’s `retry` act for a chain event whose state was pruned. */
+/** The owner’s `retry` act for a chain event. */
 export const EVENT_RETRIES: Feature = {
   name: 'event-retries',
   title: 'retried chain events',

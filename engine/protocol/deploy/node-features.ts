@@ -17,6 +17,8 @@ export const PENDING_WRITES_FEATURE = 'pending-writes'
 export const BLOCK_TIME_FEATURE = 'block-time'
 /** The feature that a node reports if it knows a resume with `catchUp`. */
 export const CATCH_UP_FEATURE = 'catch-up'
+/** The feature that a node reports if a failure that it has signed leaves a chain event unanswered: see `answersEvent`. */
+export const FAILED_EVENTS_FEATURE = 'failed-events'
 /** The feature that a node reports while it runs in an enclave. It only catches mistakes: the proof is the node’s quote. */
 export const IN_ENCLAVE_FEATURE = 'in-enclave'
 

@@ -41,6 +41,9 @@ export const RUN_KINDS: Record<RunKind, RunTraits> = {
   lost_work: { isQueued: false, hasOwnInput: false, canPark: false },
 }
 
+/** Whether a run is an attempt at a chain event, a request or a threshold crossing, which its owner may retry. */
+export const isEventRun = ({ kind }: { kind: RunKind }): boolean => kind === 'event' || kind === 'event_retry'
+
 /**
  * A run’s status with what it waits for. The constraint `run_state_check` allows the same pairs.
  * - `precondition`: it is postponed, for example until a chain responds or its deployment is resumed.

@@ -26,7 +26,7 @@ export function startChainTriggers(deps: RuntimeDeps, http: Http): PollLoop {
     if (clock.monotonicMs() - prunedMs > PRUNE_INTERVAL_MS) {
       prunedMs = clock.monotonicMs()
       await store.pruneSightings(clock.nowMs() - OLDEST_DUE_MS)
-      await store.expireParkedEvents(clock.nowMs() - MAX_EVENT_RETRY_AGE_MS, clock.nowMs())
+      await store.expireEventRetries(clock.nowMs() - MAX_EVENT_RETRY_AGE_MS, clock.nowMs())
     }
     await sleep(DEBOUNCE_MS)
     return FALLBACK_POLL_MS

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault, type Sighting } from '../../../bricks/kit'
 import type { NextSighting, ScanProblem } from '../../adapters/prisma/store'
+import type { NewOpenItem } from '../../interfaces'
 import { HistoryPruned, nullIfPruned } from '../../protocol/chain-watch/pruned-history'
 import type { ChainReader } from '../../protocol/chain-watch/reader'
 import { explainWatchMismatch, isKeyOf, type PlannedWatch, withSourceAddress } from '../../protocol/chain-watch/sighting'
@@ -8,6 +9,7 @@ import { triggerItem } from '../../protocol/record/lost-work'
 import { createLruCache } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
 import { newRun, type Skip, skippedRun } from '../runs/new-run'
+import { withRestoreWarning } from '../runs/open-items'
 import { createMinuteCounts } from '../use-cases/limits/minute-counts'
 import { type ChainTriggerDeps, pollSettingsOf, watchOf } from './deps'
 import type { ProofFetcher } from './fetch-proofs'
@@ -72,7 +74,7 @@ export function createRunStarter(
     if (own) why = ownWriteSkip(own)
     const atMs = clock.nowMs()
     const run = { deployment, version, triggerKey: key, input, dueMs: atMs, atMs }
-    const openItems = why && !own && watch.kind !== 'block' ? [triggerItem(why)] : []
+    const openItems = why && !own && watch.kind !== 'block' ? [itemOfSkippedEvent(deps, watch, sighting, why)] : []
     const isDequeued = await store.dequeueSighting(
       next,
       why ? { ...skippedRun(run, why), openItems } : newRun({ ...run, queue: 'ordered' }),
@@ -105,6 +107,12 @@ export function createRunStarter(
       problems: proofs?.problemsOf(waiting) ?? new Map(),
     }
   }
+}
+
+/** A request for randomness that is skipped has no proof in its input, so members would refuse its retry. */
+function itemOfSkippedEvent(deps: ChainTriggerDeps, watch: PlannedWatch, { block }: Sighting, why: Skip): NewOpenItem {
+  const lacksProof = watch.kind === 'event' && watch.proof !== undefined
+  return { ...triggerItem({ ...why, remedy: withRestoreWarning(deps, block, why.remedy ?? '') }), canRetry: !lacksProof }
 }
 
 function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighting, nowMs: number): Skip | undefined {

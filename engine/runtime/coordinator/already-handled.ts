@@ -1,5 +1,6 @@
 import type { RunChange } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
+import { triggerItem } from '../../protocol/record/lost-work'
 import { findBrick } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
@@ -13,8 +14,11 @@ import { targetReaderOf } from '../runs/target-reader'
  * `checkRecoveredCalls` compares the one that the nodes have signed.
  */
 export async function skipHandledRun(deps: RuntimeDeps, loaded: PreparedRun, observedMs: number, change: Partial<RunChange>) {
-  const { isOpen, ...why } = await judgeHandledRun(deps.catalogue, loaded.bundle.content, () => isWrittenSince(deps, loaded, observedMs))
-  await endRun(deps, loaded.run, 'skipped', { ...why, code: 'already_handled' }, { ...change, ...(!isOpen && { openItems: [] }) })
+  const judged = await judgeHandledRun(deps.catalogue, loaded.bundle.content, () => isWrittenSince(deps, loaded, observedMs))
+  const why = { code: 'already_handled', reason: judged.reason, remedy: judged.remedy }
+  // Writes on the chain prove that a report was signed, so their item offers no retry.
+  const items = judged.isWritten && { openItems: judged.isOpen ? [triggerItem(why)] : [] }
+  await endRun(deps, loaded.run, 'skipped', why, { ...change, ...items })
 }
 
 /** Explains why a handled run is skipped, and decides whether it is an open item. */
@@ -41,9 +45,9 @@ export async function judgeHandledRun(
         reason: `${handled} The chain does not show that ${hasList ? 'all of its list was paid' : 'it was carried out'}.`,
         remedy: hasList
           ? 'Send the list as a new message, which pays only unpaid ids but repeats the workflow’s other steps. Then dismiss this item.'
-          : 'Check its receivers. If it is missing, send it as a new message.',
+          : 'Check its receivers. If it is missing, send it as a new message, or retry it if it is a chain event.',
       }
-  return { ...why, isOpen: !isWritten || hasStepsAfter }
+  return { ...why, isWritten, isOpen: !isWritten || hasStepsAfter }
 }
 
 /** Whether the chain shows all writes of a run that was observed at `observedMs`. Returns false if it cannot be read. */

@@ -1,7 +1,7 @@
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { triggerItem } from '../../protocol/record/lost-work'
-import { RUN_KINDS } from '../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { findCallHolds, matchCalls } from '../fence/check-calls'
 import { advanceRun } from '../runs/advance'
@@ -13,6 +13,10 @@ import { statesOf } from '../runs/state'
 import { completeStateProof, nullIfFault } from './adopt-delivery'
 
 const RESUBMIT_REMEDY = 'This run is not repeated, even if you resume calls. If its work is still missing, have it submitted as new work.'
+const RETRY_REMEDY = 'If its work is still missing, resume calls, and retry the event.'
+
+const itemOfHeldRun = (run: PreparedRun['run'], why: { code: string; reason: string }) =>
+  isEventRun(run) ? { ...triggerItem({ ...why, remedy: RETRY_REMEDY }), canRetry: true } : triggerItem({ ...why, remedy: RESUBMIT_REMEDY })
 
 /**
  * Cancels a run whose reports are all held, and returns whether it did. That happens before any report is signed, because anyone could deliver
@@ -29,7 +33,7 @@ export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outc
   const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
   // The next scheduled run or block replaces this one.
   const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && {
-    openItems: [triggerItem(isRepeat ? why : { ...why, remedy: RESUBMIT_REMEDY })],
+    openItems: [isRepeat ? triggerItem(why) : itemOfHeldRun(run, why)],
   }
   const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
   if (isEnded && isRepeat && attestations)

@@ -10,7 +10,7 @@ import type { MemberRefusal } from './ask-members'
 
 /** The faults of a member that cannot observe until its chain or its database is back, or until an earlier run’s call has expired. */
 const OUTAGE_CODES = ['chain_behind', 'chain_unreachable', 'database_down', 'node_behind', 'state_reserved', 'retry_too_early']
-const NEW_RUN = 'Start a new run, send the message again, or wait for the next scheduled run.'
+const NEW_RUN = 'Start a new run, send the message again, retry the event, or wait for the next scheduled run.'
 
 /** Returns the members that are being retried because of an outage. */
 export const waitingMembers = (transientErrors: readonly MemberRefusal[]): MemberRefusal[] =>

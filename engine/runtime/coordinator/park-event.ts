@@ -6,7 +6,7 @@ import type { ObservationRecord, RunChange } from '../../interfaces'
 import { headFailures } from '../../protocol/agree/common-cause'
 import { ARCHIVE_REMEDY } from '../../protocol/chain-watch/event-retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
-import { RUN_KINDS } from '../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import type { RuntimeDeps } from '../deps'
@@ -14,7 +14,7 @@ import { advanceRun } from '../runs/advance'
 import { loadEndFacts } from '../runs/end-facts'
 import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
-import { openItemsOf, withRestoreWarning } from '../runs/open-items'
+import { openItemsOf } from '../runs/open-items'
 import type { MemberRefusal } from './ask-members'
 
 /** Nodes before 0.4.0 report a pruned trigger as `not_on_chain`. */
@@ -26,7 +26,7 @@ const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boole
 /** Returns the functions that park a run, or undefined unless it has an event, a request or a threshold crossing. */
 export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
   const { canPark } = RUN_KINDS[run.kind]
-  const watch = (canPark || run.kind === 'event_retry') && triggerOf(bundle.content, deps.catalogue)?.watch
+  const watch = isEventRun(run) && triggerOf(bundle.content, deps.catalogue)?.watch
   if (!watch) return undefined
   const { steps } = bundle.content.plan
   const optional = optionalValuesOf(steps, deps.catalogue)
@@ -49,7 +49,7 @@ export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
       const who = names.length > 0 ? new Intl.ListFormat('en-GB').format(names.toSorted()) : 'its workers'
       const { block } = readSighting(watch.kind, run.input)
       const reason = `The event in block ${block.number} of ${watch.chain} needs an archive node: the RPC nodes of ${who} have pruned the state that its run reads.`
-      const why = { code: 'event_pruned', reason, remedy: withRestoreWarning(deps, block, ARCHIVE_REMEDY) }
+      const why = { code: 'event_pruned', reason, remedy: ARCHIVE_REMEDY }
       if (!canPark) await endRun(deps, run, 'refused', why, progress)
       else {
         const items = openItemsOf(await loadEndFacts(deps, { run, end: 'refused', why }, {}, undefined))

@@ -2,6 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import type { MemberAttestation, MemberTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { MAX_SKEW_MS, spansOutage, timesOf } from '../../protocol/agree/observation-times'
+import { answersEvent } from '../../protocol/attest/answers-event'
 import { type Attestation, OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
 import { isRetry } from '../../protocol/attest/retry'
 import { type Hex, hashOf } from '../../protocol/observe/witness'
@@ -47,7 +48,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
   if ('node' in deps) await checkNewestTerms(task.deployment, worker.address, task.signedAct, deps)
   if ('node' in deps) checkObservationAge(agreement, deps.node.journalSinceMs)
   if (paysPayday(run.act?.act)) await checkLateRun(task, evaluated, deps)
-  if (trigger.watch) await bindSighting(task, trigger.watch, deps)
+  if (trigger.watch && answersEvent(bundle, outcome)) await bindSighting(task, trigger.watch, deps)
   if ('node' in deps && isRetry(run)) await checkNoNewerCall(task, deps)
   await advanceStateLog(task, evaluated, deps, outcome)
 

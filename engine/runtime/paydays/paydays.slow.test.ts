@@ -102,7 +102,7 @@ test('each declared payday is paid once or is an open item, whatever kept it fro
   await pass(HOUR_MS)
   await job.queue.upgrade(job.graph)
   await job.payday('10', 2)
-  await deps.store.expireParkedEvents(clock.nowMs() + 1, clock.nowMs())
+  await deps.store.expireEventRetries(clock.nowMs() + 1, clock.nowMs())
   const items = await job.items()
   expect(items).toMatchObject([0, 1, 2, 3].map((hours) => ({ paydayMs: dueMs + hours * HOUR_MS, can_retry: true })))
   const [failed, paused, upgraded, down] = items

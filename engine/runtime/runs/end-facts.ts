@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../../bricks/kit'
+import { canonicalJson, sightingSchema } from '../../../bricks/kit'
 import type { RunChange, RunRecord } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
@@ -8,11 +8,12 @@ import { stepsOfRetry } from '../../protocol/attest/retry'
 import { dueEffects } from '../../protocol/attest/tail-result'
 import { writeTrackersOf } from '../../protocol/attest/write-trackers'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
-import { RUN_KINDS } from '../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../deps'
 import { originOfCall } from './call-origin'
+import { findRetryObstacle } from './event-answer'
 import { loadVersion, type PreparedRun } from './load'
 import type { EndFacts, SignedFacts } from './open-items'
 import { policyOfRun, policyOfVersion, writePoliciesOf } from './policy'
@@ -49,6 +50,10 @@ export async function loadEndFacts(
   const signedFacts = signed && (await loadSignedFacts(deps, signed, change))
   // A retried event must not supersede the item of a later event in its block.
   const tieBreakMs = isEventRetry && signed ? 1 : 0
+  const isUnansweredEvent = isEventRun(run) && !signed
+  // The run of an event may be created after a restore, although the original installation has seen that event too.
+  const blockMs = isUnansweredEvent ? sightingSchema.safeParse(run.input).data?.block.timeMs : undefined
+  const knownMs = Math.min(run.createdMs, blockMs ?? run.createdMs)
   return {
     run,
     end,
@@ -58,7 +63,8 @@ export async function loadEndFacts(
     watch: trigger?.watch?.kind,
     effectItems: itemsOfEffects({ run, ...version }, { effects, events }, signedFacts?.isLastWrite).openItems ?? [],
     sentMs: trigger && (!run.act || isEventRetry) && policy.feedOrder === 'sent' ? sentMsOf(trigger, run) - tieBreakMs : undefined,
-    isFromBackup: deps.gaps?.some(({ toMs }) => run.createdMs <= toMs) ?? false,
+    isFromBackup: deps.gaps?.some(({ toMs }) => knownMs <= toMs) ?? false,
+    retryObstacle: isUnansweredEvent ? await findRetryObstacle(deps, run, version, change) : undefined,
     signed: signedFacts,
   }
 }

@@ -38,3 +38,15 @@ export async function checkNodes({ store, clock }: Deps, terms: Pick<DeploymentT
 /** Returns the delivery rules that a committee can follow now. */
 export const availableSupport = async (deps: Deps, terms: Pick<DeploymentTerms, 'committee'>): Promise<NodeSupport> =>
   operatorsOf(terms) ? (await checkNodes(deps, terms)).available : 'current'
+
+/** Whether a quorum of a committee has a feature. Simulated workers have every feature. */
+export async function hasQuorumWith(
+  { store }: Pick<Deps, 'store'>,
+  terms: Pick<DeploymentTerms, 'committee'>,
+  feature: string,
+): Promise<boolean> {
+  const operators = operatorsOf(terms)
+  if (!operators) return true
+  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
+  return nodes.filter((node) => node?.about?.features?.includes(feature)).length >= quorumOfTerms(terms).q
+}

@@ -59,6 +59,18 @@ test.each([
   expect(end(text, facts).openItems.map((item) => item.key)).toEqual([key])
 })
 
+test.each([
+  ['event', {}, true],
+  ['event_retry', { why: { ...why, code: 'run_interrupted' } }, true],
+  ['event', { retryObstacle: 'A worker has signed.' }, undefined],
+  ['event', { results: '' }, undefined],
+  ['event_retry', { why: { ...why, code: 'retry_refused' } }, undefined],
+  ['event_retry', { why: { ...why, code: 'block_replaced' } }, undefined],
+  ['message', {}, undefined],
+])('the item of a run of the kind %s that ends with %j offers a retry: %s', (kind, facts, canRetry) => {
+  expect(end('chain-event call', { ...facts, run: { kind } }).openItems.map((item) => item.canRetry)).toEqual([canRetry])
+})
+
 test('an event that an upgrade has queued again closes the item of its first run, and items carry their message’s time', () => {
   const facts = { end: 'settled', sentMs: 5, run: { triggerKey: 'key:v2' } }
   expect(end('chain-event feed', facts)).toEqual({ openItems: [], supersedes: ['event/key'], itemsSentMs: 5 })

@@ -1,11 +1,16 @@
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { RunRecord } from '../../interfaces'
 import type { RetryInput } from '../../protocol/attest/retry'
+import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { triggerOf } from '../../protocol/schedule/due'
+import { requestContractOf } from '../../protocol/settle/answers/request-contract'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { hasNewerCall, originOfCall } from './call-origin'
 import { type LoadedVersion, loadVersion } from './load'
 import { policyOfVersion } from './policy'
+
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
 
 /** Why a call must not be signed again. A superseded call leaves no open item. */
 interface RetryConflict {
@@ -23,7 +28,7 @@ const LATER_RUNS_DELETED: RetryConflict = {
 
 /** Returns why the runs since an expired call forbid signing it again, or undefined if they do not. `version` is the newest version. */
 export async function findRetryConflict(
-  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  deps: Deps,
   version: number,
   { chain, report }: Pick<RetryInput, 'chain' | 'report'>,
 ): Promise<RetryConflict | undefined> {
@@ -43,12 +48,35 @@ export async function findRetryConflict(
   return { reason: 'The workflow must first complete a run, because its last call was not delivered.', isSuperseded: false }
 }
 
-/** Returns why an event must not run after the later events that have run, or undefined if it may. A feed ignores a late value by itself. */
-export async function findEventConflict(
-  { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
-  { bundle }: LoadedVersion,
-  run: RunRecord,
-): Promise<string | undefined> {
+/** Returns why the event of `run` must not be retried under the `newest` version, or undefined if it may. */
+export async function findEventConflict(deps: Deps, newest: LoadedVersion, run: RunRecord): Promise<string | undefined> {
+  return (await findEarlierAnswer(deps, newest, run)) ?? findNewerState(deps, newest, run)
+}
+
+/** Members answer an event only once, but they know nothing of what another committee has signed. */
+async function findEarlierAnswer(deps: Deps, { bundle, terms, deployment }: LoadedVersion, run: RunRecord) {
+  const { content } = bundle
+  const watch = triggerOf(content, deps.catalogue, deployment.id, requestContractOf(content, terms, deployment.id))?.watch
+  // An idempotent request needs a new answer in each block that a reorg moves it to.
+  const attempts = await deps.store.eventAttempts(run, !watch?.isIdempotent)
+  const answer = attempts.find(({ isAnswer }) => isAnswer)
+  if (answer) return `Run ${answer.number} has already handled this event.`
+  for (const { number, version } of attempts.filter(({ mayBeSigned }) => mayBeSigned)) {
+    const earlier = await loadVersion(deps, deployment.id, version)
+    if (signersOf(earlier.terms) !== signersOf(terms))
+      return `The committee has changed since run ${number}, whose workers may have signed a report for this event.`
+  }
+  return undefined
+}
+
+/** Identifies a committee. Simulated workers of different days see each other’s signatures, so only their number counts. */
+function signersOf(terms: LoadedVersion['terms']): string {
+  const addresses = operatorsOf(terms)?.map(({ address }) => address)
+  return addresses?.join() ?? String(quorumOfTerms(terms).n)
+}
+
+/** An event must not overwrite the state of later events. A feed ignores a late value by itself. */
+async function findNewerState({ store, catalogue }: Deps, { bundle }: LoadedVersion, run: RunRecord) {
   const [ordered] = bundle.content.plan.steps.flatMap(({ brick, version, inputs }) => {
     const found = findBrick(catalogue, brick, version)
     return found?.stateful && !found.state?.acceptsLateRuns?.(Object.keys(inputs)) ? found.title : []

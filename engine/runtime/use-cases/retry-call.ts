@@ -9,7 +9,7 @@ import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { UNPAID_CALLS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
-import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
+import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import { paysPayday } from '../../protocol/paydays/late-run'
 import { foldFailedDeliveries, isSlotTaken } from '../../protocol/record/failed-deliveries'
@@ -19,7 +19,7 @@ import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
 import { isLost } from '../runs/lost-call'
 import { newRun } from '../runs/new-run'
-import { availableSupport } from '../runs/node-presence'
+import { availableSupport, hasQuorumWith } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
 import { policyOfVersion } from '../runs/policy'
 import { findRetryConflict } from '../runs/retry-conflict'
@@ -96,11 +96,8 @@ export async function planRetry(
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
 }
 
-async function checkUnpaidSupport({ store }: ActDeps, { terms }: LoadedVersion): Promise<void> {
-  const operators = operatorsOf(terms)
-  if (!operators) return
-  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
-  if (nodes.filter((node) => node?.about?.features?.includes(UNPAID_CALLS.name)).length < quorumOfTerms(terms).q)
+async function checkUnpaidSupport(deps: ActDeps, { terms }: LoadedVersion): Promise<void> {
+  if (!(await hasQuorumWith(deps, terms, UNPAID_CALLS.name)))
     throw refused('Too few of the operators’ nodes can sign a call that is declared unpaid.', 'Ask the operators to upgrade Phat Bricks.')
 }
 

@@ -54,7 +54,7 @@ export const chainTriggerCodes: CodeGroup = {
     sighting_too_old: {
       title: 'The event expired in the queue',
       cause: 'Events arrived faster than their runs could start, or earlier runs were delayed.',
-      remedy: 'Narrow the filter, or raise “Max runs per minute” or “Backfill window”.',
+      remedy: 'Narrow the filter, or raise “Max runs per minute” or “Backfill window”. Retry the event from its open item.',
     },
     own_write: {
       title: 'A trigger loop was stopped',

@@ -79,7 +79,7 @@ export const queueCodes: CodeGroup = {
     retry_refused: {
       title: 'The item cannot be retried',
       cause:
-        'The item is neither an undelivered call nor a pruned event, the event’s state is still missing, or a retry could repeat a call or overwrite newer state. The message gives the reason.',
+        'The item is neither an undelivered call nor an event without a signed report, the event’s state is still missing, or a retry could repeat a call or overwrite newer state. The message gives the reason.',
       remedy:
         'Follow the advice in the error message. If the call is no longer needed, or you have made it in another way, dismiss the item.',
     },
@@ -87,7 +87,8 @@ export const queueCodes: CodeGroup = {
       title: 'The trigger was already handled',
       cause:
         'The operators’ nodes have already run this message or event, for example before a restore or a recovery. It is not run twice.',
-      remedy: 'If the run has an open item, check on the chain whether the earlier run’s writes arrived, then dismiss the item.',
+      remedy:
+        'If the run has an open item, check on the chain whether the earlier run’s writes arrived. Then dismiss the item, or retry its chain event.',
     },
     events_dropped: {
       title: 'Chain events were skipped',

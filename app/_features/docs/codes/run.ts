@@ -100,7 +100,7 @@ export const runCodes: CodeGroup = {
       cause:
         'The workers had already fetched their data when the engine, its database or a chain became unavailable. The outage lasted longer than a signed report is valid. A worker fetches data only once for each run, so the run cannot be repeated.',
       remedy:
-        'Start a new run, send the message again, or wait for the next scheduled run. If you deploy with a longer validity period for reports, runs survive longer outages.',
+        'Start a new run, send the message again, retry the event, or wait for the next scheduled run. If you deploy with a longer validity period for reports, runs survive longer outages.',
     },
     run_unstorable: {
       title: 'The run could not be stored',

@@ -3,13 +3,14 @@ import type { RunChange, StopChange } from '../../../interfaces'
 import { toStorableJson } from '../../../protocol/observe/storable'
 import { CANCELLABLE } from '../../../protocol/record/cancellable'
 import { triggerItem } from '../../../protocol/record/lost-work'
-import { RUN_KINDS, runKindSchema } from '../../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS, runKindSchema } from '../../../protocol/record/run-status'
 import type { Database, Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
 import { recordSkippedTimes } from '../recovery/payday-store'
 import { updateChainCursorForStatus } from './update-chain-cursor'
 
 const KINDS_WITH_OWN_INPUT = runKindSchema.options.filter((kind) => RUN_KINDS[kind].hasOwnInput)
+const EVENT_KINDS = runKindSchema.options.filter((kind) => isEventRun({ kind }))
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 
 /** Implements `DeploymentStore.applyStop`: updates the status, stake, schedule and cancellable runs in one transaction. */
@@ -47,7 +48,8 @@ async function cancelRuns(tx: Transaction, deployment: string, why: NonNullable<
   // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
   const [{ runs }] = countSchema.parse(
     await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id,
-        'openItems', case when kind = any(${KINDS_WITH_OWN_INPUT}) then ${toStorableJson([triggerItem(why)])}::jsonb else '[]' end)))::int as runs
+        'openItems', case when kind = any(${EVENT_KINDS}) then ${toStorableJson([{ ...triggerItem(why), canRetry: true }])}::jsonb
+          when kind = any(${KINDS_WITH_OWN_INPUT}) then ${toStorableJson([triggerItem(why)])}::jsonb else '[]' end)))::int as runs
       from (select id, kind from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})
         and waits_for is distinct from 'owner' order by id collate "C") as waiting`,
   )

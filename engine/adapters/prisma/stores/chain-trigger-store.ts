@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import { type Sighting, sightingSchema } from '../../../../bricks/kit'
 import type { ChainId, NewRun, RunRecord } from '../../../interfaces'
-import { firstAttemptKey, prunedGapKey } from '../../../protocol/chain-watch/event-retry'
+import { eventKeyOf, firstAttemptKey, prunedGapKey } from '../../../protocol/chain-watch/event-retry'
 import { type WatchCursor, watchCursorSchema } from '../../../protocol/chain-watch/watch-cursor'
 import { toStorableJson } from '../../../protocol/observe/storable'
 import { PAYDAY_ITEM_PREFIX } from '../../../protocol/paydays/late-run'
@@ -66,10 +66,20 @@ export interface CursorChange extends WatchSession {
 export interface NextSighting extends WatchSession, Omit<QueuedSighting, 'position' | 'readyAtMs' | 'queuedMs'> {
   /** An earlier run of the deployment has not passed its turn on. */
   isBusy: boolean
-  /** The same occurrence already had a run that was agreed or cancelled, for example in another block before a reorg. */
+  /** The same occurrence already had a run that was cancelled, or a run or retry that was agreed, for example in another block before a reorg. */
   isRepeat: boolean
   /** The queue is full, so scanning should pause (backpressure). */
   isFull: boolean
+}
+
+/** One run of a chain event. */
+interface EventAttempt {
+  number: number
+  version: number
+  /** Whether members have been asked to sign it, so that they may hold signatures which never arrived. */
+  mayBeSigned: boolean
+  /** Whether it has given the event’s one answer, or is about to. */
+  isAnswer: boolean
 }
 
 /** Blocks that a trigger has left out because they were pruned. `run` has their open item. */
@@ -91,8 +101,10 @@ export interface ChainTriggerStore {
   deleteSighting(next: NextSighting): Promise<void>
   /** Prunes dequeued sightings whose `untilMs` is before `atMs`. Until then they are kept to detect duplicates. */
   pruneSightings(atMs: number): Promise<void>
-  /** Withdraws the retry of events whose item opened before `beforeMs` or whose deployment is closed. Their runs end, and their items stay. */
-  expireParkedEvents(beforeMs: number, atMs: number): Promise<void>
+  /** Withdraws the retry of events from before `beforeMs`, and of closed deployments. Parked runs end, and all items stay. */
+  expireEventRetries(beforeMs: number, atMs: number): Promise<void>
+  /** Returns all runs of this run’s event. With `inAnyBlock`, they include those from before and after a reorg that has moved it. */
+  eventAttempts(run: Pick<RunRecord, 'deploymentId' | 'triggerKey' | 'input'>, inAnyBlock: boolean): Promise<EventAttempt[]>
   /** Whether workers have agreed on an event that follows the event of this run. */
   hasLaterEvent(run: Pick<RunRecord, 'deploymentId' | 'triggerKey' | 'input'>): Promise<boolean>
   /** Returns the pruned block ranges of a chain’s running deployments, whose items opened since `sinceMs` and are still open. */
@@ -128,6 +140,7 @@ const appliedSchema = z.array(z.object({ deployment: hex }))
 const gapSchema = z.object({ run: hex, deployment: hex, version: z.int(), first: ms, last: ms })
 const blocksSchema = z.array(z.object({ block: hex }))
 const proofsSchema = z.array(z.object({ nodes: z.array(hex) }))
+const attemptsSchema = z.array(z.object({ number: z.int(), version: z.int(), mayBeSigned: z.boolean(), isAnswer: z.boolean() }))
 const booleanSchema = z.tuple([z.object({ out: z.boolean() })])
 
 /**
@@ -136,6 +149,13 @@ const booleanSchema = z.tuple([z.object({ out: z.boolean() })])
  */
 const IS_OTHER_EVENT = Prisma.sql`(split_part(o.key, ':', 5) <> split_part(s.key, ':', 5) and r.input #> '{log,address}' is not null
   and (r.input #> '{log,address}', r.input #> '{log,topics}') is distinct from (s.input #> '{log,address}', s.input #> '{log,topics}'))`
+
+/** SQL condition: workers have agreed on a retry of run `r`. Each retry is found through the item that it has closed. */
+const HAS_AGREED_RETRY = Prisma.sql`exists (with recursive attempt(id) as (
+    select r.id union all
+    select item.retry_run_id from attempt join open_item item on item.run_id = attempt.id and item.slot = -1
+    where item.retry_run_id is not null)
+  select from attempt join agreement on agreement.run_id = attempt.id)`
 
 /** Implements `ChainTriggerStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
 export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
@@ -159,7 +179,8 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
           first_turn(d.id) is not null as "isBusy",
           exists (select 1 from sighting o join run r on r.deployment_id = o.deployment_id and r.trigger_key = o.key
             where o.deployment_id = d.id and o.name = s.name and not ${IS_OTHER_EVENT}
-              and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id))) as "isRepeat",
+              and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id)
+                or (r.ended_ms is not null and ${HAS_AGREED_RETRY}))) as "isRepeat",
           exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MAX_QUEUE_LENGTH}) as "isFull"
         from chain_cursor c join deployment d on d.id = c.deployment_id
           cross join lateral (select * from sighting where deployment_id = d.id and input is not null order by position, key limit 1) as s
@@ -177,12 +198,24 @@ export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
     await db.$executeRaw`delete from event_proof where chain not in (
       select c.chain from chain_cursor c join deployment d on d.id = c.deployment_id where d.status <> 'closed')`
   },
-  async expireParkedEvents(beforeMs, atMs) {
+  async expireEventRetries(beforeMs, atMs) {
     await db.$executeRaw`with expired as (
         update open_item o set can_retry = false, remedy = 'It can no longer be retried. Do its work another way, and dismiss the item.'
         where closed_ms is null and slot = -1 and can_retry and starts_with(key, ${PAYDAY_ITEM_PREFIX}) is not true
-          and (opened_ms < ${beforeMs} or (select status from deployment where id = o.deployment_id) = 'closed') returning run_id)
+          and (least(opened_ms, (select (input #>> '{block,timeMs}')::bigint from run where id = o.run_id)) < ${beforeMs}
+            or (select status from deployment where id = o.deployment_id) = 'closed') returning run_id)
       select end_parked_run(run_id, 'It was not retried.', ${atMs}::bigint) from expired`
+  },
+  async eventAttempts({ deploymentId, triggerKey, input }, inAnyBlock) {
+    const { hash } = sightingSchema.parse(input).block
+    const pattern = `${eventKeyOf(triggerKey).replace(hash, inAnyBlock ? '%' : hash)}%`
+    // A run is reopened if someone else delivers its report, so its status counts as well as its item.
+    const rows = await db.$queryRaw`select r.number, r.version,
+        (a.run_id is not null or o.cause = 'already_handled') is true as "mayBeSigned",
+        a.run_id is not null and (o.can_retry is not true or r.status not in ('failed', 'skipped', 'cancelled')) as "isAnswer"
+      from run r left join agreement a on a.run_id = r.id left join open_item o on o.run_id = r.id and o.slot = -1
+      where r.deployment_id = ${deploymentId} and r.trigger_key like ${pattern} order by r.number`
+    return attemptsSchema.parse(rows)
   },
   async hasLaterEvent({ deploymentId, triggerKey, input }) {
     const { block } = sightingSchema.parse(input)

@@ -112,7 +112,7 @@ describe('paydays', () => {
   test('a missed payday keeps a dismissed item closed, is then checked at once, and does not expire as an event does', async () => {
     const { id, check } = await owing()
     await check(10, 500, { isMissed: true })
-    await store.expireParkedEvents(99, 99)
+    await store.expireEventRetries(99, 99)
     expect([await rowsOf('select can_retry from open_item where deployment_id = $1', id), await due(id, 10)]).toEqual([[[true]], []])
     await store.dismissOpenItems(id, { openedUntilMs: 99, total: 1 }, 99)
     await check(10, 500, { isMissed: true })

@@ -2,18 +2,25 @@ import * as z from 'zod'
 import { Fault, type Sighting, sightingSchema } from '../../../../bricks/kit'
 import type { RunRecord } from '../../../interfaces'
 import { explainInvalidEventRetry } from '../../../protocol/attest/check-event-retry'
-import { ARCHIVE_REMEDY, EVENT_RETRY_DAYS, MAX_EVENT_RETRY_AGE_MS, nextAttemptKey } from '../../../protocol/chain-watch/event-retry'
+import {
+  ARCHIVE_REMEDY,
+  BY_HAND_REMEDY,
+  EVENT_RETRY_DAYS,
+  MAX_EVENT_RETRY_AGE_MS,
+  nextAttemptKey,
+} from '../../../protocol/chain-watch/event-retry'
 import { HistoryPruned, rethrowAsPruned } from '../../../protocol/chain-watch/pruned-history'
 import { readerOf } from '../../../protocol/chain-watch/reader'
 import { refetch } from '../../../protocol/chain-watch/refetch'
 import type { PlannedWatch } from '../../../protocol/chain-watch/sighting'
 import type { RetryAct } from '../../../protocol/deploy/act'
 import { EVENT_RETRIES } from '../../../protocol/deploy/features'
-import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { operatorsOf } from '../../../protocol/deploy/terms'
 import { chainOfUrl } from '../../../protocol/observe/chain-reads'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { requestContractOf } from '../../../protocol/settle/answers/request-contract'
 import type { LoadedVersion } from '../../runs/load'
+import { hasQuorumWith } from '../../runs/node-presence'
 import { findEventConflict } from '../../runs/retry-conflict'
 import type { ActDeps } from '../admit-act'
 
@@ -21,11 +28,10 @@ const PROBE_LIMITS = { timeoutMs: 10_000, maxBytes: 4_000_000 }
 const MAX_PROBES = 8
 const rpcSchema = z.object({ method: z.string(), params: z.array(z.json()) })
 
-const refused = (message: string, remedy = 'Do its work another way, and dismiss the item.'): Fault =>
-  new Fault('retry_refused', message, { remedy })
+const refused = (message: string, remedy = BY_HAND_REMEDY): Fault => new Fault('retry_refused', message, { remedy })
 
 /**
- * Checks that an event whose state was pruned could run now under the `newest` version, and returns the key and the input of that run.
+ * Checks that an unanswered event could run now under the `newest` version, and returns the key and the input of that run.
  * @throws {Fault} `retry_refused`.
  */
 export async function planEventRetry(
@@ -53,13 +59,10 @@ export async function planEventRetry(
   const conflict = await findEventConflict(deps, newest, old)
   if (conflict) throw refused(conflict)
 
-  const operators = operatorsOf(terms)
+  if (!(await hasQuorumWith(deps, terms, EVENT_RETRIES.name)))
+    throw refused('Too few of the operators’ nodes can retry an event.', 'Ask the operators to upgrade Phat Bricks.')
   // Operators have RPC nodes of their own, so only the run shows whether they have the state.
-  if (operators) {
-    const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
-    if (nodes.filter((node) => node?.about?.features?.includes(EVENT_RETRIES.name)).length < quorumOfTerms(terms).q)
-      throw refused('Too few of the operators’ nodes can retry an event.', 'Ask the operators to upgrade Phat Bricks.')
-  } else if (await isStillPruned(deps, trigger.watch, sighting, old.version === newest.version.n ? old : undefined))
+  if (!operatorsOf(terms) && (await isStillPruned(deps, trigger.watch, sighting, old.version === newest.version.n ? old : undefined)))
     throw refused(
       `The RPC nodes still lack the state that the event in block ${sighting.block.number} needs, so its item stays open.`,
       ARCHIVE_REMEDY,

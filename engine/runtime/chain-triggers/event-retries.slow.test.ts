@@ -8,9 +8,11 @@ import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
 import { readerOf } from '../../protocol/chain-watch/reader'
 import { chainOverHttp } from '../../protocol/observe/chain-reads'
 import { driveRun } from '../coordinator/drive'
+import { memberTask } from '../coordinator/member-task'
+import { observe } from '../coordinator/observe'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { receiverOf } from '../member/counter.fixture'
-import { settleRun } from '../member/drive.fixture'
+import { drawnRun, observeRun, settleRun } from '../member/drive.fixture'
 import { bundleOf, termsOf } from '../testing/installation.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { createCachedChainReader } from './cached-chain-reader'
@@ -26,8 +28,16 @@ const SLOW = { timeout: 180_000 }
 let at: TestCoordinator
 let database: pg.Pool
 let substrate: ReturnType<typeof simulateSubstrate>
+const API = 'https://api.test/count'
+const UP = { status: 200, body: '{"count":7}' }
+const DOWN = { status: 503, body: '' }
+let apiReply = UP
 beforeAll(async () => {
-  const request = async ({ body }) => ({ status: 200, body: JSON.stringify({ result: await substrate.request(JSON.parse(body)) }) })
+  async function request({ url, body }) {
+    return url === API
+      ? { ...apiReply, headers: {}, receivedAtMs: at.clock.nowMs() }
+      : { status: 200, body: JSON.stringify({ result: await substrate.request(JSON.parse(body)) }) }
+  }
   at = await openCoordinator({}, { finalityLag: 2, sources: { request } })
   database = new pg.Pool({ connectionString: at.installation.settings.databaseUrl })
   for (const operator of operators) at.startNode(operator)
@@ -71,6 +81,10 @@ async function deploy(graph, reader, committee = [], contract = 'feed') {
   return {
     id,
     act,
+    async upgrade(change = {}) {
+      const signed = sign(owner.upgrade(id, { ...terms, ...change }, graph.name))
+      await engine.deploy({ signed, bundleText: bundle.text, name: graph.name })
+    },
     poll,
     next,
     async parkNext() {
@@ -89,8 +103,24 @@ async function deploy(graph, reader, committee = [], contract = 'feed') {
   }
 }
 
+/** Makes a graph write the count that the API returns. */
+function addApi(graph) {
+  graph.nodes.push(
+    brick('api', 'http-fetch', 6, { url: API, retries: 0 }),
+    brick('count', 'json-select', 6, { path: '$.count', as: 'decimal' }),
+    brick('agree', 'identical', 1),
+  )
+  graph.wires = [
+    wire('start', 'run', 'api', 'run'),
+    wire('api', 'body', 'count', 'json'),
+    wire('count', 'value', 'agree'),
+    wire('agree', 'value', 'write'),
+  ]
+  return graph
+}
+
 /** Deploys a workflow that reads the price in each event’s block, and writes it. */
-async function deployReader({ committee = [], to = 'contract', through = [], trigger = null } = {}) {
+async function deployReader({ committee = [], to = 'contract', through = [], trigger = null, readsApi = false } = {}) {
   const { anvil, settings, node } = at.installation
   const chain = settings.homeChain
   const [{ emit, miner, receiver }, target] = [await openEmitter(anvil.url), await openEmitter(anvil.url)]
@@ -98,7 +128,8 @@ async function deployReader({ committee = [], to = 'contract', through = [], tri
   const graph = trigger
     ? wokenGraph('chain-threshold', { ...read, ...trigger }, to)
     : wokenGraph('chain-event', { chain, contract: receiver, event: PRICE_SET }, to)
-  if (!trigger) {
+  if (readsApi) addApi(graph)
+  else if (!trigger) {
     graph.nodes.push(brick('read', 'evm-read', 3, read), brick('agree', 'median', 1), ...through)
     const row = ['read', 'agree', ...through.map(({ id }) => id), 'write']
     graph.wires = [wire('start', 'run', 'read', 'run'), ...row.slice(1).map((id, index) => wire(row[index], 'value', id))]
@@ -110,6 +141,7 @@ async function deployReader({ committee = [], to = 'contract', through = [], tri
   }
   return {
     ...deployment,
+    miner,
     emit: emitEach,
     async prune() {
       await deployment.poll()
@@ -179,7 +211,7 @@ test('an old event sets no feed back, and overwrites no state', SLOW, async () =
   delayed.addArchive()
   for (const run of [second, third]) await settleRun(at, await delayed.retry(run))
   await expect(delayed.retry(first)).rejects.toThrow('would overwrite the newer state')
-  await at.deps.store.expireParkedEvents(at.clock.nowMs() + 1, at.clock.nowMs())
+  await at.deps.store.expireEventRetries(at.clock.nowMs() + 1, at.clock.nowMs())
   expect([await delayed.items(), await at.deps.store.run(first)]).toMatchObject([[{ can_retry: false }], { status: 'cancelled' }])
 })
 
@@ -223,4 +255,134 @@ test('queued Substrate events outlast their state, and those of a pruned gap are
   const items = await search()
   expect(items).toMatchObject([{ can_retry: true }])
   expect(await settleRun(at, await payouts.retry(items[0].run_id))).toMatchObject({ status: 'settled' })
+})
+
+const COMMITTEES = [
+  ['simulated workers', []],
+  ['operators', operators],
+]
+
+/** Deploys a workflow that reads the API, and starts the run of one event while the API gives `reply`. */
+async function startEvent(committee, reply) {
+  const orders = await deployReader({ committee, readsApi: true })
+  await orders.emit(1)
+  apiReply = reply
+  onTestFinished(() => {
+    apiReply = UP
+  })
+  return { ...orders, first: await orders.next() }
+}
+
+/** Drives a run whose coordinator gets only the signatures of the first `heard` nodes, although `signing` nodes sign. */
+function settleWithFewSignatures(run, { signing, heard }) {
+  async function attest(task, agreement) {
+    const place = operators.findIndex(({ address }) => address === task.worker.address)
+    const signatures = place < signing ? await at.deps.nodes.attest(task, agreement) : []
+    return place < heard ? signatures : []
+  }
+  return settleRun({ ...at, deps: { ...at.deps, nodes: { ...at.deps.nodes, attest } } }, run)
+}
+
+test.each(COMMITTEES)('with %s, an event that met a 503 twice is answered once by five retries at once', SLOW, async (_, committee) => {
+  const orders = await startEvent(committee, DOWN)
+  expect(await settleRun(at, orders.first)).toMatchObject({ status: 'refused' })
+  const second = await orders.retry(orders.first)
+  expect(await settleRun(at, second)).toMatchObject({ status: 'refused' })
+  expect(await orders.items()).toMatchObject([{ run_id: second, can_retry: true }])
+
+  apiReply = UP
+  const results = await Promise.allSettled(Array.from({ length: 5 }, () => orders.retry(second)))
+  const started = results.flatMap(({ value }) => value ?? [])
+  expect(started).toHaveLength(1)
+  await settleRun(at, started[0])
+  await orders.act('pause')
+  await orders.act('resume', { catchUp: true })
+  expect([await orders.next(), await orders.written(), await orders.items()]).toEqual([undefined, [7], []])
+})
+
+test('a Substrate event that met a 503 is retried', SLOW, async () => {
+  substrate = simulateSubstrate(at.clock)
+  const base = wokenGraph('new-block', {})
+  const start = brick('start', 'substrate-event', 1, { chain: SUBSTRATE_CHAIN, ...TRANSFERS })
+  const payouts = await deploy(addApi({ ...base, nodes: [start, base.nodes[1]] }), substrate.reader)
+  substrate.chain.transfer(substrate.chain.head() + 1, 1)
+  await pass(5_000)
+  apiReply = DOWN
+  const first = await settleRun(at, await payouts.next())
+  apiReply = UP
+  expect([first.status, (await settleRun(at, await payouts.retry(first.id))).status]).toEqual(['refused', 'settled'])
+})
+
+test.each(COMMITTEES)('with %s, an event whose failure was signed without a report is retried', SLOW, async (_, committee) => {
+  const orders = await startEvent(committee, { status: 200, body: '{"count":-1}' })
+  expect(await settleRun(at, orders.first)).toMatchObject({ status: 'failed' })
+  expect(await at.deps.store.attestations(orders.first)).not.toEqual([])
+  apiReply = UP
+  await settleRun(at, await orders.retry(orders.first))
+  expect([await orders.written(), await orders.items()]).toEqual([[7], []])
+})
+
+test('a failure that nodes of 0.5.0 have signed stays an open item, which says why it has no retry', SLOW, async () => {
+  const orders = await startEvent(operators, { status: 200, body: '{"count":-1}' })
+  await database.query(`update operator set about = jsonb_set(about, '{features}', (about->'features') - 'failed-events')`)
+  await settleRun(at, orders.first)
+  expect(await orders.items()).toMatchObject([{ can_retry: false, remedy: expect.stringContaining('nodes of 0.5.0') }])
+})
+
+test('events that expired in the queue, or after their agreement, while the engine was down are retried', SLOW, async () => {
+  const orders = await startEvent(operators, UP)
+  await orders.emit(2)
+  await orders.poll()
+  await vi.waitFor(async () => expect(await observeRun(at, orders.first)).toMatchObject({ status: 'attesting' }), 30_000)
+  await pass(8 * 3_600_000)
+  await settleRun(at, orders.first)
+  await orders.next()
+  const items = (await orders.items()).filter(({ can_retry }) => can_retry)
+  expect(items.map(({ cause }) => cause)).toEqual(['run_interrupted', 'sighting_too_old'])
+  for (const { run_id } of items) await settleRun(at, await orders.retry(run_id))
+  expect(await orders.written()).toEqual([7, 7])
+})
+
+test('an event that some nodes are known to have signed offers no retry', SLOW, async () => {
+  const orders = await startEvent(operators, UP)
+  await settleWithFewSignatures(orders.first, { signing: 2, heard: 2 })
+  expect(await orders.items()).toMatchObject([{ can_retry: false, remedy: expect.stringContaining('a worker has signed') }])
+  await expect(orders.retry(orders.first)).rejects.toMatchObject({ code: 'retry_refused' })
+})
+
+test('nodes whose signatures were lost refuse a second answer, and no other committee is asked', SLOW, async () => {
+  const orders = await startEvent(operators, UP)
+  await settleWithFewSignatures(orders.first, { signing: 4, heard: 0 })
+  const retry = await settleRun(at, await orders.retry(orders.first))
+  expect(retry).toMatchObject({ status: 'failed', reason: expect.stringContaining('already signed the same event') })
+  await orders.upgrade({ committee: secondGeneration(operators.slice(0, 1)).committee })
+  await expect(orders.retry(retry.id)).rejects.toThrow('The committee has changed')
+  expect([await orders.written(), await orders.items()]).toMatchObject([[], [{ run_id: retry.id }]])
+})
+
+test('an event that an upgrade has queued again gets no second run after its retry', SLOW, async () => {
+  const orders = await startEvent([], DOWN)
+  const { deps } = at
+  const loaded = await drawnRun(deps, orders.first)
+  const task = await memberTask(deps, loaded)
+  await orders.upgrade()
+  await observe(deps, loaded, task)
+  apiReply = UP
+  await settleRun(at, await orders.retry(orders.first))
+  expect([await orders.next(), await orders.written()]).toEqual([undefined, [7]])
+})
+
+test('an event that a reorg has moved and run again is not retried', SLOW, async () => {
+  const orders = await deployReader({ readsApi: true })
+  const snapshot = await orders.miner.snapshot()
+  await orders.emit(1)
+  apiReply = DOWN
+  const first = await settleRun(at, await orders.next())
+  apiReply = UP
+  await orders.miner.revert({ id: snapshot })
+  await pass(30_000)
+  await orders.emit(1)
+  await settleRun(at, await orders.next())
+  await expect(orders.retry(first.id)).rejects.toThrow('Run 2 has already handled this event')
+  expect(await orders.written()).toEqual([7])
 })
