@@ -12,7 +12,7 @@ export const CHAIN = 'eip155:7331'
 export const API_KEY = 'drill-key-7f3a9c2e41'
 export const RECEIVER: Hex = `0x${'37'.repeat(20)}`
 /** This code logs the first argument of each call. */
-const RECEIVER_CODE = '0x6004355f5fa100'
+export const RECEIVER_CODE = '0x6004355f5fa100'
 /** The monitor expects a ping every minute, with a grace time of 20 seconds. */
 const MONITOR_TIMEOUT_MS = 80_000
 
