@@ -131,8 +131,13 @@ export const memberFailures = ({
   [...refusals, ...transientErrors].filter(({ fault }) => fault.code !== 'worker_silent').map(({ fault }) => [{ fault }])
 
 /** Names the operators whose nodes did not respond. Returns an empty text if there are none. */
-export function describeAbsentOperators({ refusals }: Pick<MemberResponses<unknown>, 'refusals'>): string {
-  const names = refusals.flatMap(({ worker, fault }) => (fault.code === 'worker_silent' ? (worker.operator ?? []) : []))
+export function describeAbsentOperators({
+  refusals,
+  transientErrors,
+}: Pick<MemberResponses<unknown>, 'refusals' | 'transientErrors'>): string {
+  const names = [...refusals, ...transientErrors].flatMap(({ worker, fault }) =>
+    fault.code === 'worker_silent' ? (worker.operator ?? []) : [],
+  )
   return names.length === 0 ? '' : `${nodesOf(names)} did not respond.`
 }
 

@@ -71,7 +71,17 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
   // Members may have signed a run that is resumed, so its calls are only held when they are sent.
   if (isFresh && (await cancelHeldRun(deps, loaded, outcome))) return null
   const signed = new Set(stored.map(({ worker }) => worker))
-  const responses = askMembers(
+  const waitsForNodes = committee.members.some(isOperator) && RUN_KINDS[run.kind].isQueued
+
+  /** A queued run asks a silent node again while a quorum is possible, because no later run would do its work. */
+  function retryIfSilent(error: unknown): never {
+    const { code, message, remedy } = Fault.from(error)
+    const isQuorumPossible = responses.refusals.length <= committee.n - committee.q
+    if (waitsForNodes && code === 'worker_silent' && isQuorumPossible) throw new Fault(code, message, { remedy, retry: true, cause: error })
+    throw error
+  }
+
+  const responses: MemberResponses<Attestation[]> = askMembers(
     committee.members.filter(({ address }) => !signed.has(address)),
     deps.clock,
     // Repeating this request after a crash is safe: a member returns the signatures that it gave before.
@@ -79,7 +89,7 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
       // The quote is checked before the request, because anybody who holds a quorum of signatures can deliver the report.
       if (terms.enclave) await requireQuote(deps, worker.address, terms.enclave, agreement.nowMs)
       const addressed = addressTask(deps, task, worker)
-      const answer = await addressed.member.attest(addressed.task, agreement)
+      const answer = await addressed.member.attest(addressed.task, agreement).catch(retryIfSilent)
       if (answer.length === outcome.reports.length + 1) return verifiedAttestations(answer, outcome, run.id, worker.address, deps)
       const runContext = { deployment: run.deploymentId, run: run.id, bundle: loaded.bundle.digest, setHash: agreement.setHash }
       // Operators have no simulated stake to slash.

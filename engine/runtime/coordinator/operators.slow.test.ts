@@ -94,6 +94,26 @@ test('a run waits for its registration while the RPC nodes of two operators are 
   expect(await settleRun(coordinator, run)).toMatchObject({ status: 'settled', reason: 'Every run writes.' })
 })
 
+/** Returns dependencies whose first request to attest does not reach two of the four nodes. */
+function withTwoNodesCutOff() {
+  const { deps } = coordinator
+  const cutOff = new Set(operators.slice(2).map(({ address }) => address))
+  const silent = new Fault('worker_silent', 'Its node did not answer within 15 s.', { remedy: 'Wait.' })
+  const attest = (task, agreement) => (cutOff.delete(task.worker.address) ? Promise.reject(silent) : deps.nodes.attest(task, agreement))
+  return { ...deps, nodes: { ...deps.nodes, attest } }
+}
+
+test('the run of a message waits for nodes that go silent between observing and attesting', async () => {
+  const { run } = await started(coordinator.installation.engine.deliver(await deploy(messageGraph()), signedMessage('{"price":"3"}')))
+  expect(await settleRun({ ...coordinator, deps: withTwoNodesCutOff() }, run)).toMatchObject({ status: 'settled' })
+})
+
+test('a manual run does not wait for such nodes, and names them', async () => {
+  const run = await pressRun(coordinator.installation, await deploy())
+  const ended = await settleRun({ ...coordinator, deps: withTwoNodesCutOff() }, run)
+  expect(ended).toMatchObject({ status: 'failed', reason: expect.stringMatching(/The nodes of \w+ and \w+ did not respond/) })
+})
+
 test('the installation responds to a webhook’s caller with what the operators signed', async () => {
   const { installation, deps } = coordinator
   const graph = messageGraph()
