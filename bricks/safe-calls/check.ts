@@ -1,5 +1,6 @@
 import { isAddress, maxUint128, toFunctionSelector, zeroAddress } from 'viem'
 import { type AccountContext, type ConfigIssue, checkEvmAddress, Fault, formatCount } from '../kit'
+import { LOCAL_CHAIN } from '../kit/chains/chain-id'
 import { chainName } from '../kit/chains/chain-names'
 import { allowanceOf, allowancesOf } from './account'
 import { checkArguments, checkSharedPorts, type Reporter } from './check-arguments'
@@ -15,8 +16,15 @@ type Context = AccountContext<SafeCallsConfig>
 /** Polkadot Hub and its test network, on which Safe lists no contracts. */
 const CHAINS_WITHOUT_SAFE = ['eip155:420420419', 'eip155:420420417']
 
-/** The template’s placeholders. Its job name is refused with a real Safe, because two copies of the template would share their paid ids. */
-const SAMPLE = { safe: `0x${'5afe'.padStart(40, '0')}`, job: 'Sample payouts' }
+/**
+ * The templates’ placeholders. Their job names are refused with a real Safe, because two copies of a template would share their paid ids.
+ * Their recipients are refused with a real Safe or chain, because nobody has the keys.
+ */
+const SAMPLE = {
+  safe: `0x${'5afe'.padStart(40, '0')}`,
+  jobs: ['Sample payouts', 'Sample operator fees'],
+  recipient: /^0x0{32}5afe000[1-4]$/i,
+}
 
 /** The actions that replace the two functions which the module meters. */
 const TOKEN_ACTIONS: Record<string, string> = { '0xa9059cbb': 'Send tokens', '0x095ea7b3': 'Approve tokens' }
@@ -43,7 +51,7 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
   if (safe === '' || safe === zeroAddress) report('setting_missing', 'safe', 'Enter the address of your Safe.')
   if (job.trim() === '')
     report('setting_missing', 'job', 'Enter a name for this job. To continue an earlier job of this Safe, enter its exact name.')
-  if (job.trim() === SAMPLE.job && safe.toLowerCase() !== SAMPLE.safe)
+  if (SAMPLE.jobs.includes(job.trim()) && safe.toLowerCase() !== SAMPLE.safe)
     report(
       'setting_missing',
       'job',
@@ -80,10 +88,13 @@ function checkCall(index: number, context: Context): ConfigIssue[] {
       return undefined
     }
   }
-  const { calls, forEach, safe } = context.config
+  const { calls, chain, forEach, safe } = context.config
   const settings = calls[index]
   if (!settings) return []
-  const { action, contract, decimals, signature } = settings
+  const { action, contract, decimals, signature, to = '' } = settings
+  const isSampleSafe = chain === LOCAL_CHAIN && safe.toLowerCase() === SAMPLE.safe
+  if (action !== 'function' && SAMPLE.recipient.test(to.trim()) && !isSampleSafe)
+    report('setting_missing', 'to', 'This is the template’s sample recipient, and a payment to it would be lost. Enter a real address.')
   const what = action === 'function' ? 'contract' : 'token'
   if (action !== 'pay') {
     if (contract === '') report('setting_missing', 'contract', `Enter the address of the ${what}.`)

@@ -54,5 +54,6 @@ export const TEST_UNITS: readonly CompilationUnit[] = [
   { name: 'receivers', sources: ['test/Receivers.sol', 'test/SampleFeed.sol'], imports: inSrc('AggregatorV3Interface', 'IPhatReceiver') },
   { name: 'consumers', sources: ['test/Consumers.sol'], imports: [] },
   { name: 'scripted-consumer', sources: ['test/ScriptedConsumer.sol'], imports: [] },
+  { name: 'request-queue', sources: ['test/RequestQueue.sol'], imports: [] },
   { name: 'safe-calls-targets', sources: ['test/SafeCallsTargets.sol'], imports: [] },
 ]

@@ -85,6 +85,8 @@ export const templateListings: readonly TemplateListing[] = [
   { slug: 'governance-vote', topics: ['Alerts'], keywords: `dao proposal voting ${ALERT_WORDS}` },
   { slug: 'conditional-write', topics: ['Weather and insurance'], keywords: 'heatwave parametric' },
   { slug: 'pay-list', topics: ['Your own data'], keywords: 'payouts payroll airdrop rewards invoices batch gnosis multisig' },
+  { slug: 'pay-operators', topics: ['Your own data'], keywords: 'node fee salary rent monthly recurring payroll reward gnosis multisig' },
+  { slug: 'phala-consumer', topics: ['Your own data'], keywords: 'phatrollupanchor offchain rollup attestor queue lens lensapi migrate' },
   { slug: 'harvest', topics: ['DeFi'], keywords: 'vault compound yield strategy delivered failed' },
   { slug: 'stored-report', topics: ['Your own data'], keywords: 'archive upload document notarise notarize timestamp' },
   { slug: 'ipfs-report', topics: ['Your own data'], keywords: 'kubo pinata filebase filecoin pin upload decentralized decentralised' },

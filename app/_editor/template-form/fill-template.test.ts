@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { runnableOf } from './template.fixture'
 
 it.each([
@@ -25,3 +25,26 @@ it.each(['large-transfer', 'governance-vote', 'large-dot-transfer', 'liquidation
     expect(compiled.permissions).toMatchObject({ hosts: ['hooks.slack.com'], secrets: ['HOOK'] })
   },
 )
+
+describe('the form of pay-operators', () => {
+  const addressOf = (byte: string) => `0x${byte.repeat(20)}`
+  const own = { safe: addressOf('aa'), job: 'Feed operators', token: addressOf('bb') }
+  const threeOperators = { operator1: addressOf('01'), operator2: addressOf('02'), operator3: addressOf('03') }
+  const operators = { ...threeOperators, operator4: addressOf('04') }
+
+  it.each([
+    ['a real chain', { chain: 'eip155:8453' }, 'calls.0.to'],
+    ['a real Safe', own, 'calls.0.to'],
+    ['one forgotten operator', { ...own, ...threeOperators, chain: 'eip155:8453' }, 'calls.3.to'],
+    ['the sample’s job name', { safe: own.safe, ...operators }, 'job'],
+  ])('refuses a placeholder with %s', async (_, values, path) => {
+    const refusal = await runnableOf('pay-operators', values).catch((error) => JSON.parse(error.message))
+    expect(refusal).toContainEqual(expect.objectContaining({ severity: 'error', code: 'setting_missing', path }))
+  })
+
+  it('gives each operator the fee on a real chain', async () => {
+    const { graph } = await runnableOf('pay-operators', { ...own, ...operators, chain: 'eip155:8453', fee: '40', allowance: '80' })
+    const calls = Object.values(operators).map((to) => ({ to, contract: own.token, amount: '40', allowance: '80' }))
+    expect(graph.nodes.find(({ id }) => id === 'pay')?.config).toMatchObject({ owedEachTime: true, calls })
+  })
+})

@@ -117,7 +117,7 @@ export const templateTexts = {
     outcomes: 'Settle a payout, bet or draw',
     records: 'Prove reserves and keep records',
     alerts: 'Get an alert',
-    chainlink: 'Serve a Chainlink consumer',
+    chainlink: 'Serve a Chainlink or Phala consumer',
     added: 'Added on this installation',
   },
   more: (count: number) => `Show all ${count}`,

@@ -48,6 +48,7 @@ const CARDS: Record<Group, Record<string, [icon: string, action: string, reads: 
     'referendum-result': ['vote', 'Calls your contract with each result', 'Polkadot’s decided referenda'],
     'conditional-write': ['thermometer', 'Calls your contract above 26 degrees', 'A simulated temperature'],
     'pay-list': ['send', 'Sends tokens from your Safe', 'A list of payments from your API'],
+    'pay-operators': ['coins', 'Pays a fixed fee from your Safe', 'Nothing: it runs once a month'],
     harvest: ['clock', 'Calls harvest() once a day', 'Nothing: it runs once a day'],
   },
   records: {
@@ -73,6 +74,7 @@ const CARDS: Record<Group, Record<string, [icon: string, action: string, reads: 
     'any-api-request': ['plug', 'Answers a request with a price', 'The symbol in an Any API request'],
     'vrf-request': ['dices', 'Answers with verifiable randomness', 'A VRF v2.5 request, and drand'],
     'cre-report': ['signature', 'Calls onReport every five minutes', 'A simulated ETH/USD price'],
+    'phala-consumer': ['plug', 'Answers its queue from your API', 'The queue of a PhatRollupAnchor'],
   },
 }
 

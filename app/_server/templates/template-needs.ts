@@ -9,10 +9,12 @@ import { catalogue } from '../catalogue'
 const LOCAL_CHAINS = ['eip155:31337', LOCAL_SUBSTRATE_CHAIN]
 const IPFS_NODE = 'an IPFS node'
 const ZERO_ADDRESS_JSON = `"0x${'0'.repeat(40)}"`
+const PLACEHOLDER_CONTRACT = `0x${'1'.repeat(40)}`
 
 const isPlaceholder = (host: string): boolean => host.endsWith('.example.com')
 
 function destinationOf({ brick, config }: BundleStep): string {
+  if (brick === 'graphql') return 'a GraphQL API'
   if (brick !== 'storage-write') return 'a message destination'
   return config.to === 'ipfs' && config.service === 'kubo' ? IPFS_NODE : 'a bucket'
 }
@@ -31,6 +33,7 @@ export function templateNeeds(content: BundleContent, targets: Graph['meta']['ta
   // The user’s own IPFS node needs no internet connection.
   const isOwnNode = (host: string) => isPlaceholder(host) && stepsContaining(host).some((step) => destinationOf(step) === IPFS_NODE)
   const isLive = chains.length > 0 || hosts.some((host) => host !== DEMO_HOST && !isOwnNode(host))
+  const hasTarget = (node: string) => targets[node]?.some(({ contract }) => contract !== PLACEHOLDER_CONTRACT)
   return {
     data: isLive ? 'internet' : hosts.includes(DEMO_HOST) ? 'demo' : 'local',
     needs: [
@@ -40,7 +43,7 @@ export function templateNeeds(content: BundleContent, targets: Graph['meta']['ta
       ...new Set(placeholderHostSteps.map(destinationOf)),
       ...(walletKeys.length > 0 ? ['a wallet key'] : []),
       ...(secrets > 0 ? [secrets === 1 ? 'a secret' : `${secrets} secrets`] : []),
-      ...(content.settlements.some(({ node, feed, answer, account }) => !feed && !answer && !account && !targets[node]?.length)
+      ...(content.settlements.some(({ node, feed, answer, account }) => !feed && !answer && !account && !hasTarget(node))
         ? ['your contract']
         : []),
       ...(content.settlements.some(({ account }) => account) ? ['a Safe'] : []),

@@ -1,6 +1,18 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { decodeAbiParameters, decodeFunctionData, formatUnits, type Hex, hexToBigInt, parseAbiParameters, size } from 'viem'
+import {
+  concatHex,
+  decodeAbiParameters,
+  decodeFunctionData,
+  formatUnits,
+  type Hex,
+  hexToBigInt,
+  maxUint256,
+  parseAbi,
+  parseAbiParameters,
+  size,
+  toHex,
+} from 'viem'
 import { expect, it } from 'vitest'
 import { bricks } from '../../../bricks'
 import type { HttpRequest } from '../../../bricks/kit'
@@ -165,7 +177,11 @@ const tells = {
 }
 
 /** What each message after a write says in a dry run, which assumes delivery. */
-const tellsAfter = { 'pay-list': '1234 for 3 items: inv-1041, inv-1042, inv-1043.', harvest: 'Harvested in transaction 0x' }
+const tellsAfter = {
+  'pay-list': '1234 for 3 items: inv-1041, inv-1042, inv-1043.',
+  'pay-operators': 'Paid 1000 of the token',
+  harvest: 'Harvested in transaction 0x',
+}
 
 it.each(Object.entries(tellsAfter))('%s makes one call, and then says so', async (slug, text) => {
   const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }
@@ -175,8 +191,37 @@ it.each(Object.entries(tellsAfter))('%s makes one call, and then says so', async
   expect(result.steps['tell-failed']?.state).not.toBe('ok')
 })
 
+const withPosts = (posts: unknown) => ({ data: { profile: { stats: { posts } } } })
+
+// A reply is a type, a request id and a value. Without one, the request stays in the queue.
+it.each<[string, unknown, bigint[] | undefined]>([
+  ['a number', withPosts(7), [0n, 1n, 7n]],
+  ['0', withPosts(0), [0n, 1n, 0n]],
+  ['the highest plausible value, as text', withPosts('1000000000'), [0n, 1n, 1_000_000_000n]],
+  ['a higher value', withPosts(1_000_000_001), undefined],
+  ['an unknown profile', { data: { profile: null } }, [2n, 1n, 1n]],
+  ['null', withPosts(null), [2n, 1n, 1n]],
+  ['a missing field', withPosts(undefined), undefined],
+  ['empty text', withPosts(''), undefined],
+  ['a negative number', withPosts(-1), undefined],
+  ['a fraction', withPosts(1.5), undefined],
+  ['a boolean', withPosts(true), undefined],
+  ['a list', withPosts([7]), undefined],
+  ['more than a uint256', withPosts(String(maxUint256 + 1n)), undefined],
+  ['an error', { data: { profile: null }, errors: [{ message: 'Try again.' }] }, undefined],
+])('phala-consumer replies only with what its API has said: %s', async (_, response, reply) => {
+  const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }
+  const httpOf = () => sourcesFor({ 'api.example.com': response })
+  const { report } = await dryRun({ graph: graphOf('phala-consumer'), catalogue, ...committee, ...sampleData, httpOf, tick: () => 0 })
+  const abi = parseAbi(['function rollupU256CondEq(bytes[], bytes[], bytes[], bytes[], bytes[])'])
+  const calls = (report?.slots ?? []).map(({ payload }) => decodeFunctionData({ abi, data: payload }).args)
+  const words = (...numbers: bigint[]) => concatHex(numbers.map((number) => toHex(number, { size: 32 })))
+  const actions = reply && [concatHex(['0x00', words(...reply)]), concatHex(['0x01', words(1n)])]
+  expect(calls).toEqual(actions ? [[[toHex('q/_head')], [words(0n)], [], [], actions]] : [])
+})
+
 it('leaves no template out', () => {
-  const tried = Object.keys({ ...writes, ...tells, ...tellsAfter }).map((slug) => `${slug}.json`)
+  const tried = [...Object.keys({ ...writes, ...tells, ...tellsAfter }), 'phala-consumer'].map((slug) => `${slug}.json`)
   expect(tried.sort()).toEqual(readdirSync('public/templates').sort())
 })
 

@@ -38,6 +38,8 @@ const templates = readdirSync('public/templates')
   .map((template) => ({ ...template, content: bundleOf(template.graph).content }))
   // Steps after a write need a destination, and Safe calls a Safe. Both have models of their own.
   .filter(({ content }) => content.settlements.length > 0 && !content.plan.steps.some(({ after }) => after))
+  // This template needs a queue contract, and has a test of its own.
+  .filter(({ slug }) => slug !== 'phala-consumer')
 
 const targetsOf = ({ settlements }, receiver) =>
   Object.fromEntries(settlements.map(({ node, feed }) => [node, [{ chain: CHAIN, contract: feed ? 'feed' : receiver }]]))

@@ -111,3 +111,8 @@ export const gasPrices: Readonly<Record<string, unknown>> = {
   'eth.drpc.org': gas(900_000_000),
   'public.1rpc.io/eth': gas(1_100_000_000),
 }
+
+/** The URL of a GraphQL API, without `https://` → its response to a query for `profile`. */
+export const profiles: Readonly<Record<string, unknown>> = {
+  'api.example.com/graphql': { data: { profile: { stats: { posts: 7 } } } },
+}

@@ -48,12 +48,32 @@ function observePool(data: string): Json | undefined {
   return encodeFunctionResult({ abi: POOL_ABI, result: [ages.map((age) => age * POOL_TICK), ages.map((age) => age << 64n)] })
 }
 
-/** The sample upkeep is due for the first time, the Uniswap pool has a price, and wstETH a rate. Any other contract’s result is unknown. */
+/** The placeholder contract of the template for Phala’s consumers. */
+const QUEUE = `0x${'1'.repeat(40)}`
+const QUEUE_ABI = parseAbi([
+  'function queueGetUint(bytes key) view returns (uint32)',
+  'function queueGetBytes(bytes key) view returns (bytes)',
+])
+
+/** The queue holds one request, which has the id 1. */
+function readQueue(data: string): Json | undefined {
+  if (!isHex(data) || !QUEUE_ABI.some((item) => data.startsWith(toFunctionSelector(item)))) return undefined
+  const { functionName, args } = decodeFunctionData({ abi: QUEUE_ABI, data })
+  if (functionName === 'queueGetUint') return toHex(args[0] === toHex('_tail') ? 1 : 0, { size: 32 })
+  const request = encodeAbiParameters(parseAbiParameters('uint256, string'), [1n, '0x01'])
+  return encodeAbiParameters(parseAbiParameters('bytes'), [request])
+}
+
+/**
+ * The sample upkeep is due for the first time, the Uniswap pool has a price, wstETH a rate, and the queue a request. Any other contract’s
+ * result is unknown.
+ */
 function sampleCallResult(request: unknown): Json | undefined {
   const call = callSchema.safeParse(request).data
   const number = call && NUMBERS.get(`${call.to} ${call.data}`.toLowerCase())
   if (number !== undefined) return toHex(number, { size: 32 })
   if (call?.to.toLowerCase() === UNISWAP_POOL) return observePool(call.data)
+  if (call?.to === QUEUE) return readQueue(call.data)
   if (call?.to !== SAMPLE_CONSUMERS.upkeep || !call.data.startsWith(toFunctionSelector('checkUpkeep(bytes)'))) return undefined
   return encodeAbiParameters(parseAbiParameters('bool, bytes'), [true, toHex(1, { size: 32 })])
 }

@@ -5,7 +5,7 @@ import { parseUrl, tryParseUrl } from '../../../../bricks/kit/standards/url/url'
 import { chainOfUrl } from '../../../protocol/observe/chain-reads'
 import { answerDemo, DEFAULT_DEMO_SEED, isDemoUrl } from '../../../simulator/market'
 import type { DryRunInput } from '../dry-input'
-import { gasPrices, responses, SAMPLE_NOW_MS } from './responses'
+import { gasPrices, profiles, responses, SAMPLE_NOW_MS } from './responses'
 import { sampleChainResult } from './sample-chain'
 import { sampleRound } from './sample-draw'
 import { sampleSubstrateResult } from './sample-substrate'
@@ -22,6 +22,7 @@ const byUrl = (bodies: Readonly<Record<string, unknown>>) =>
   new Map(Object.entries(bodies).map(([address, body]) => [keyOf(`https://${address}`), body]))
 const getResponses = byUrl(responses)
 const gasPricePosts = byUrl(gasPrices)
+const profilePosts = byUrl(profiles)
 
 const sampleChains: Record<ChainFamily, (body: string | undefined, chain: string) => unknown> = {
   evm: sampleChainResult,
@@ -36,7 +37,9 @@ function sampleBody({ method, url, body }: HttpRequest): unknown {
   }
   if (!tryParseUrl(url)) return undefined
   if (method === 'GET') return getResponses.get(keyOf(url)) ?? sampleRound(url)
-  return method === 'POST' && body?.includes('"eth_gasPrice"') ? gasPricePosts.get(keyOf(url)) : undefined
+  if (method !== 'POST') return undefined
+  if (body?.includes('"eth_gasPrice"')) return gasPricePosts.get(keyOf(url))
+  return body?.includes('profile(') ? profilePosts.get(keyOf(url)) : undefined
 }
 
 /** Whether sample data has a response to this request. */
