@@ -15,8 +15,8 @@ export const POOLER_WAIT_MS = 30_000
  */
 export const SESSION_TIMEOUT_MS = 10_000
 
-/** How long one batch of pruning may take. */
-export const PRUNE_TIMEOUT_MS = 30 * 60_000
+/** How long one statement of pruning may take. It must end before its loop counts as stuck. */
+export const PRUNE_TIMEOUT_MS = 10 * 60_000
 
 /** How long one statement of a migration may take, and how long a process waits for another one's migration. */
 export const MIGRATION_TIMEOUT_MS = 12 * 3_600_000

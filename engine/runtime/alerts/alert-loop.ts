@@ -5,6 +5,7 @@ import { groupBy } from '../../protocol/agree/group-by'
 import { MIN_FAILING } from '../../protocol/health/findings/run-problems'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
 import { ALL_CHECKS, PAGE_CHECKS } from '../health/checks'
 import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-stops'
@@ -48,7 +49,6 @@ export interface AlertDeps extends HealthDeps, Omit<MessengerDeps, keyof HealthD
  */
 export function startAlertLoop(deps: AlertDeps): PollLoop {
   const { store, clock, log } = deps
-  const scanner = createAlertScanner(deps)
   // The first full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
   // Its due time is stored, so that an engine which keeps crashing does not postpone it forever.
   const [startMs, startMonotonicMs] = [clock.nowMs(), clock.monotonicMs()]
@@ -59,7 +59,8 @@ export function startAlertLoop(deps: AlertDeps): PollLoop {
     return startMonotonicMs + Math.max(dueMs - startMs, MIN_FIRST_SCAN_DELAY_MS)
   }
 
-  async function scan() {
+  async function scan(loop: AbortSignal) {
+    const scanner = createAlertScanner(deps, loop)
     nextFullScanMs ??= await scheduleFirstScan()
     const isFullScan = clock.monotonicMs() >= nextFullScanMs
     if (!isFullScan && !(await scanner.isQuickScanDue())) return
@@ -69,8 +70,8 @@ export function startAlertLoop(deps: AlertDeps): PollLoop {
     if (isFullScan) await store.clearFirstScan()
   }
   const onError = (message: string) => log(`Alerts: ${message}`)
-  return startPollLoop({ clock, onError, initialDelayMs: QUICK_SCAN_INTERVAL_MS, retryMs: QUICK_SCAN_INTERVAL_MS }, () =>
-    scan().then(() => QUICK_SCAN_INTERVAL_MS),
+  return startPollLoop({ clock, onError, initialDelayMs: QUICK_SCAN_INTERVAL_MS, retryMs: QUICK_SCAN_INTERVAL_MS }, ({ signal }) =>
+    scan(signal).then(() => QUICK_SCAN_INTERVAL_MS),
   )
 }
 
@@ -79,7 +80,7 @@ type DueItem = AlertChange & { of: WatchedDeployment | StoppedDeployment }
 /**
  * Creates the scans of the alert loop. They cover running deployments, those that an admin has stopped, and newly added destinations.
  */
-export function createAlertScanner(deps: AlertDeps) {
+export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
   const { store, clock } = deps
 
   const save = async ({ alert, known }: AlertChange) => {
@@ -107,6 +108,7 @@ export function createAlertScanner(deps: AlertDeps) {
       },
       (error: unknown) => (alert: AlertRecord) => recordFailedAlert(alert, message.key, Fault.from(error), nowMs),
     )
+    markProgress(loop)
     for (const { alert, known } of items) await save({ alert: outcome(alert), known })
   }
 
@@ -147,7 +149,7 @@ export function createAlertScanner(deps: AlertDeps) {
   /** Checks the deployments `ids`, or else all, records their incidents, and sends the messages that are due. */
   async function scan(ids?: readonly Hex[]) {
     const all = await store.alerts()
-    await processUnapprovedAlerts(deps, all)
+    await processUnapprovedAlerts(deps, all, loop)
     await sendTestMessages(all)
     if (ids?.length === 0) return
     const alerts = all.filter((alert) => !isOneOff(alert) && (ids?.includes(alert.deploymentId) ?? true))

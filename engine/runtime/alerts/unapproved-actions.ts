@@ -7,6 +7,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { AlertRecord, Store } from '../../adapters/prisma/store'
 import { hashOf } from '../../protocol/observe/witness'
+import { markProgress } from '../async/stuck-loops'
 import { alertMessage } from './alert-messages'
 import { isDue, keyOf, markAlertSent } from './alert-state'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
@@ -53,9 +54,10 @@ export const listUnapprovedActions = (alerts: readonly AlertRecord[]): { atMs: n
     .reverse()
 
 /** Sends these alerts when they are due, even for a paused or closed deployment, and retires the old ones. */
-export async function processUnapprovedAlerts(deps: SendDeps, alerts: readonly AlertRecord[]): Promise<void> {
+export async function processUnapprovedAlerts(deps: SendDeps, alerts: readonly AlertRecord[], loop?: AbortSignal): Promise<void> {
   const { store, clock } = deps
   for (const alert of alerts.filter((one) => isUnapprovedAlert(one))) {
+    markProgress(loop)
     const ageMs = clock.nowMs() - alert.sinceMs
     const sent = isDue(alert, clock.nowMs()) ? await send(deps, alert) : alert
     const next: AlertRecord = sent.state !== 'rest' && ageMs > ACTIVE_MS ? { ...sent, state: 'rest' } : sent

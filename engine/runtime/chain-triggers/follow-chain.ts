@@ -79,8 +79,8 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
   let queueDelayMs = QUEUE_POLL_MS.min
   let last = { height: -1, atMs: Number.NEGATIVE_INFINITY, isBehind: false }
 
-  const queueLoop: PollLoop = startPollLoop(options, async () => {
-    const started = await startNext()
+  const queueLoop: PollLoop = startPollLoop(options, async ({ signal }) => {
+    const started = await startNext(signal)
     fullQueues = started.full
     proofProblems = started.problems
     queueDelayMs = started.hasAdvanced ? QUEUE_POLL_MS.min : Math.min(1.5 * queueDelayMs, QUEUE_POLL_MS.max)
@@ -91,7 +91,7 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
   const proofLoop = startPollLoop(options, ({ signal }) => keepEventProofs(signal).then(() => QUEUE_POLL_MS.idle))
   const gapLoop = startPollLoop(options, ({ signal }) => searchPrunedGaps(deps, readerOn, chain, signal).then(() => GAP_INTERVAL_MS))
 
-  const chainLoop = startPollLoop(options, async () => {
+  const chainLoop = startPollLoop(options, async ({ signal }) => {
     const atMs = clock.monotonicMs()
     const settings = pollSettingsOf(deps, chain)
     const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? cachedReader.blockMs, POLL_MS.min), POLL_MS.max)
@@ -102,7 +102,7 @@ function startLeader(deps: RuntimeDeps, http: Http, chain: string, options: Poll
       last = { ...last, height, atMs }
     }
     if (isDue || last.isBehind) {
-      const { hasFound, isBehind } = await poller.pollOnce(fullQueues, new Map([...proofProblems, ...creator.problems]))
+      const { hasFound, isBehind } = await poller.pollOnce(fullQueues, new Map([...proofProblems, ...creator.problems]), signal)
       last.isBehind = isBehind
       if (hasFound) for (const loop of [queueLoop, proofLoop]) loop.kick()
     }

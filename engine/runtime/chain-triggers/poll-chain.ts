@@ -5,6 +5,7 @@ import type { ChainCursor, CursorChange, ScanProblem } from '../../adapters/pris
 import { createLogSearch, FilterRefused } from '../../protocol/chain-watch/search-logs'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
+import { markProgress } from '../async/stuck-loops'
 import { beginStep, requireCurrent } from './begin-step'
 import type { CachedChainReader } from './cached-chain-reader'
 import { type ChainTriggerDeps, pollSettingsOf, type Step, type StepResult } from './deps'
@@ -26,7 +27,11 @@ export interface ChainPoller {
    * Advances every deployment’s cursor by one step, except for the deployments in `full`, whose sighting queues are full. A cursor that has
    * no problem of its own gets its entry of `problems`.
    */
-  pollOnce(full: ReadonlySet<Hex>, problems?: ReadonlyMap<Hex, ScanProblem>): Promise<{ hasFound: boolean; isBehind: boolean }>
+  pollOnce(
+    full: ReadonlySet<Hex>,
+    problems?: ReadonlyMap<Hex, ScanProblem>,
+    loop?: AbortSignal,
+  ): Promise<{ hasFound: boolean; isBehind: boolean }>
 }
 
 type Change = CursorChange & Required<Pick<CursorChange, 'moved'>>
@@ -80,25 +85,30 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
     return stepped
   }
 
-  async function stepAll(due: readonly ChainCursor[], nowMs: number) {
+  async function stepAll(due: readonly ChainCursor[], nowMs: number, loop?: AbortSignal) {
     const steps: Step[] = []
     const stepped: StepResult[] = []
     const failures: Change[] = []
-    await mapConcurrent(due, (cursor) =>
-      beginStep(deps, cachedReader, cursor).then(
-        (step) => void steps.push(step),
-        (error) => void failures.push(recordFailure(cursor, error, false, nowMs)),
-      ),
+    await mapConcurrent(
+      due,
+      (cursor) =>
+        beginStep(deps, cachedReader, cursor).then(
+          (step) => void steps.push(step),
+          (error) => void failures.push(recordFailure(cursor, error, false, nowMs)),
+        ),
+      loop,
     )
     const attempt = (some: readonly Step[], taking: Promise<StepResult | StepResult[]>) =>
-      taking.then(
-        (done) => void stepped.push(...[done].flat()),
-        (error) => {
-          const refused: readonly unknown[] = error instanceof FilterRefused ? error.watches : []
-          for (const { cursor, watch } of some)
-            failures.push(recordFailure(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
-        },
-      )
+      taking
+        .then(
+          (done) => void stepped.push(...[done].flat()),
+          (error) => {
+            const refused: readonly unknown[] = error instanceof FilterRefused ? error.watches : []
+            for (const { cursor, watch } of some)
+              failures.push(recordFailure(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
+          },
+        )
+        .finally(() => markProgress(loop))
     const events = stepsOfKind('event', steps)
     for (const step of events) if (step.place.block.number >= step.final.number) stepped.push({ step, place: step.place, sighted: [] })
     for (const some of groupLogSearches(events, search)) await attempt(some, stepEvents(cachedReader, some))
@@ -141,14 +151,14 @@ export function createChainPoller(deps: ChainTriggerDeps, cachedReader: CachedCh
     reload() {
       isLoaded = false
     },
-    async pollOnce(full, problems) {
+    async pollOnce(full, problems, loop) {
       if (unconfirmed) await saveBatch(unconfirmed)
       if (!isLoaded) await load()
       const nowMs = deps.clock.nowMs()
       const due = [...cursors.values()].filter(
         (cursor) => !full.has(cursor.deployment) && (backoffUntil.get(cursor) ?? 0) <= deps.clock.monotonicMs(),
       )
-      const { stepped, failures } = await stepAll(due, nowMs)
+      const { stepped, failures } = await stepAll(due, nowMs, loop)
       await saveChanges([...stepped.map((one) => changeOf(one, nowMs, problems?.get(one.step.cursor.deployment) ?? null)), ...failures])
       return { hasFound: stepped.some(({ sighted }) => sighted.length > 0), isBehind: stepped.some(isBehind) }
     },

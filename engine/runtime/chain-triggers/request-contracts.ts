@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { ScanProblem, WatchSession } from '../../adapters/prisma/store'
 import { createRandomnessCall, createRouterCall } from '../../protocol/settle/answers/answer-contracts'
 import { type PollLoop, type PollOptions, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { findBudgetSkipReason } from '../runs/budget'
 import { loadVersion } from '../runs/load'
@@ -70,6 +71,7 @@ export function startContractCreator(deps: RuntimeDeps, chainId: string, options
     const found = new Map<Hex, ScanProblem>()
     for (const cursor of cursors) {
       if (signal.aborted) break
+      markProgress(signal)
       // The poller reports a trigger whose brick is missing.
       const watch = await watchOf(deps, cursor).catch(() => undefined)
       if (watch?.kind !== 'event') continue

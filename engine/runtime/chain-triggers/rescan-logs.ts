@@ -81,6 +81,7 @@ export function createLogRescanner(deps: ChainTriggerDeps, reader: ChainReader):
       // Errors are ignored here, because the regular poll records them in the cursor’s `problem`.
       const step = signal.aborted ? null : await stepOf(cachedReader, cursor, progress).catch(() => null)
       if (step) steps.push(step)
+      markProgress(signal)
     }
     await searchToEnd(cachedReader, steps, signal)
     for (const { progress, at } of all) progress.upTo = at

@@ -40,7 +40,7 @@ export function createRunStarter(
   readerOn: (chain: string) => ChainReader,
   chain: string,
   proofs?: ProofFetcher,
-): () => Promise<SightingQueueStatus> {
+): (loop?: AbortSignal) => Promise<SightingQueueStatus> {
   const { store, clock } = deps
   // Only the chain’s leader starts runs, so its own counts hold for all engines. A new leader starts the current minute’s count at zero.
   const counts = createMinuteCounts()
@@ -83,23 +83,27 @@ export function createRunStarter(
     return isDequeued
   }
 
-  return async () => {
+  return async (loop) => {
     const waiting = await store.nextSightings(chain)
     let hasAdvanced = false
-    await mapConcurrent(waiting, async (next) => {
-      const { backoffMs = 0, atMs = 0 } = backoffs.get(next.deployment) ?? {}
-      if (clock.monotonicMs() < atMs + backoffMs) return
-      try {
-        if (await start(next)) hasAdvanced = true
-        backoffs.delete(next.deployment)
-      } catch (error) {
-        backoffs.set(next.deployment, {
-          backoffMs: Math.min(2 * backoffMs || BACKOFF_MS.least, BACKOFF_MS.most),
-          atMs: clock.monotonicMs(),
-        })
-        deps.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
-      }
-    })
+    await mapConcurrent(
+      waiting,
+      async (next) => {
+        const { backoffMs = 0, atMs = 0 } = backoffs.get(next.deployment) ?? {}
+        if (clock.monotonicMs() < atMs + backoffMs) return
+        try {
+          if (await start(next)) hasAdvanced = true
+          backoffs.delete(next.deployment)
+        } catch (error) {
+          backoffs.set(next.deployment, {
+            backoffMs: Math.min(2 * backoffMs || BACKOFF_MS.least, BACKOFF_MS.most),
+            atMs: clock.monotonicMs(),
+          })
+          deps.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
+        }
+      },
+      loop,
+    )
     return {
       hasAdvanced,
       isWaiting: waiting.length > 0,

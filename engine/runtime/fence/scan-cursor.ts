@@ -7,8 +7,8 @@ import { guardedWritesOf } from './guarded-calls'
 /** A cursor counts as stuck once it is this far behind. */
 export const MAX_CURSOR_AGE_MS = 3_600_000
 
-/** A cursor with the version whose calls it follows. */
-export type Cursor = CallScan & { loaded: LoadedVersion }
+/** A cursor with the version whose calls it follows, and the loop whose progress its search is, if any. */
+export type Cursor = CallScan & { loaded: LoadedVersion; loop?: AbortSignal | undefined }
 
 /** `waiting`: the chain may not show all calls of the original installation yet. `unsearchable`: its RPC nodes lack the history. */
 export type ScanResult = 'complete' | 'waiting' | 'unsearchable'

@@ -5,6 +5,7 @@ import { decodeGroupWrite } from '../../protocol/attest/group-call'
 import type { DeliveryEvent } from '../../protocol/settle/delivery-event'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { createLruCachePerDeps } from '../async/lru-cache'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { FEED_WRITE_SELECTOR } from '../relayer/movable-feed'
 import { firstBlockSince, listDeliveries } from '../relayer/search-deliveries'
@@ -75,14 +76,16 @@ async function mayShowMoreCalls(deps: RuntimeDeps, chain: Chain, expiryMs: numbe
 
 /** Returns false if no RPC node can search these blocks. */
 async function searchBlocks(deps: RuntimeDeps, chain: Chain, cursors: readonly [Cursor, ...Cursor[]], from: bigint, to: bigint) {
+  const { loop } = cursors[0]
   const anchor = anchorOf(cursors[0].loaded.terms, chain.settings)
-  const events = await listDeliveries(chain, { anchor, deployment: cursors.map(({ deploymentId }) => deploymentId), from, to })
+  const events = await listDeliveries(chain, { anchor, deployment: cursors.map(({ deploymentId }) => deploymentId), from, to, loop })
   if (!events) return false
   for (const { loaded, deploymentId } of cursors) {
     const own = events.filter(({ deployment }) => deployment === deploymentId).filter(createCallFilter(deps, loaded))
     const calls = own.map((event) => ({
       ...event,
       async read() {
+        markProgress(loop)
         const [call, block] = await Promise.all([readDeliveryCalldata(chain, { ...event, anchor }), chain.block(event.block)])
         const payload = call?.payload ?? null
         const isFeed = payload && (payload.startsWith(FEED_WRITE_SELECTOR) || decodeGroupWrite(payload))

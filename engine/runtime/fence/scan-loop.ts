@@ -34,9 +34,9 @@ export async function scanCalls(deps: RuntimeDeps, signal?: AbortSignal): Promis
       const contract = deps.chains.has(cursor.chain) ? generationOf(cursor.loaded.terms) : id
       const place = [cursor.chain, contract, block ?? timeMs, unsearchedGapOf(deps, cursor)?.toMs].join()
       const group = newestByPlace.get(place)
-      if (group && group.length < DEPLOYMENTS_PER_REQUEST) group.push(cursor)
+      if (group && group.length < DEPLOYMENTS_PER_REQUEST) group.push({ ...cursor, loop: signal })
       else {
-        const created: Group = [cursor]
+        const created: Group = [{ ...cursor, loop: signal }]
         groups.push(created)
         newestByPlace.set(place, created)
       }

@@ -1,6 +1,7 @@
 import type { SubstrateChain } from '../../interfaces'
 import { deliverableUntilMs } from '../../protocol/delivery/deliverable-until'
 import { receiverOf } from '../../protocol/polkadot/feed-value'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { listPastMarks } from '../runs/history/past-marks'
 import { ANY_SLOT, recordUnknownCalls } from './record-calls'
@@ -15,7 +16,12 @@ export async function scanSubstrate(deps: RuntimeDeps, chain: SubstrateChain, cu
   const final = await chain.final()
   const { timeMs: startMs } = startOf(deps, cursor)
   const target = { anchor: account.pure.address, receiver: receiverOf(account.collection) }
-  const { marks, isComplete } = await listPastMarks(chain, target, { isBefore: (_, timeMs) => timeMs <= startMs, isAfter: () => false })
+  function isBefore(_: unknown, timeMs: number): boolean {
+    // The search asks this about each state that it has read.
+    markProgress(cursor.loop)
+    return timeMs <= startMs
+  }
+  const { marks, isComplete } = await listPastMarks(chain, target, { isBefore, isAfter: () => false })
   const calls = marks
     .filter(
       ({ observedAtMs }) => deliverableUntilMs({ chain: cursor.chain, observedAtMs, validUntilMs: observedAtMs + validityMs }) >= startMs,

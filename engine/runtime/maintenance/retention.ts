@@ -2,6 +2,7 @@ import type { RetentionStore, Store } from '../../adapters/prisma/store'
 import type { Clock, RetentionRule } from '../../interfaces'
 import { MAX_KEPT_CALLS } from '../../protocol/attest/kept-call'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { MAX_KEPT_PROPOSALS } from '../member/recovery/keep'
 
@@ -45,11 +46,11 @@ export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps,
   const isClockSteady = watchClockJumps(clock)
   const shouldYield = watchBursts(store, clock)
   const onError = (message: string) => log(`Pruning old runs: ${message}`)
-  return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async () => {
+  return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async ({ signal }) => {
     if (await shouldYield()) return BURST_POLL_MS
     const nowMs = clock.nowMs()
     const startMs = clock.monotonicMs()
-    const pruned = isClockSteady() ? await pruneBatch(store, retention ?? (await store.retention()), nowMs) : 0
+    const pruned = isClockSteady() ? await pruneBatch(store, retention ?? (await store.retention()), nowMs, signal) : 0
     // Packing loses nothing, so it needs no steady clock. A partial batch waits for the next interval, to keep batches large.
     const isPacking = (await store.packRuns(nowMs, OLD_RUNS_PER_BATCH)) === OLD_RUNS_PER_BATCH
     // The delay grows with the duration of the batch, so pruning backs off while the database is busy.
@@ -61,9 +62,9 @@ export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps,
  * Prunes one batch of each kind: the runs and details that the rule no longer keeps, the workers’ own copies of observations and
  * signatures, usage figures and proposals. Returns 0 if nothing was left.
  */
-export async function pruneBatch(store: Store, rule: RetentionRule, nowMs: number): Promise<number> {
+export async function pruneBatch(store: Store, rule: RetentionRule, nowMs: number, loop?: AbortSignal): Promise<number> {
   const deleted = rule.deleteAfterDays ? await store.deleteRuns(rule.deleteAfterDays, nowMs, OLD_RUNS_PER_BATCH) : 0
-  const journalRows = await pruneJournal(store, nowMs)
+  const journalRows = await pruneJournal(store, nowMs, loop)
   const runs = keepsAll(rule) ? 0 : await store.pruneRuns(rule, nowMs, RUNS_PER_BATCH)
   if (runs < RUNS_PER_BATCH)
     await Promise.all([store.pruneUsage(nowMs - KEEP_USAGE_MS), store.pruneActProposals(nowMs - KEEP_PROPOSALS_MS)])
@@ -71,12 +72,20 @@ export async function pruneBatch(store: Store, rule: RetentionRule, nowMs: numbe
 }
 
 /** Prunes one batch of what the workers’ journal no longer needs, and returns the number of rows. */
-export async function pruneJournal(store: RetentionStore, nowMs: number): Promise<number> {
-  const observations = await store.pruneJournalObservations(nowMs - KEEP_OBSERVATIONS_MS, OBSERVATIONS_PER_BATCH)
-  const signatures = await store.pruneJournalSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH)
-  const records = await store.pruneRecoveryRecords(MAX_KEPT_PROPOSALS, SIGNATURES_PER_BATCH)
-  const calls = await store.pruneKeptCalls(MAX_KEPT_CALLS, SIGNATURES_PER_BATCH)
-  return observations + signatures + records + calls + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
+export async function pruneJournal(store: RetentionStore, nowMs: number, loop?: AbortSignal): Promise<number> {
+  const statements = [
+    () => store.pruneJournalObservations(nowMs - KEEP_OBSERVATIONS_MS, OBSERVATIONS_PER_BATCH),
+    () => store.pruneJournalSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH),
+    () => store.pruneRecoveryRecords(MAX_KEPT_PROPOSALS, SIGNATURES_PER_BATCH),
+    () => store.pruneKeptCalls(MAX_KEPT_CALLS, SIGNATURES_PER_BATCH),
+    () => store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH),
+  ]
+  let rows = 0
+  for (const prune of statements) {
+    rows += await prune()
+    markProgress(loop)
+  }
+  return rows
 }
 
 /** Returns a check that a burst of runs is waiting, and has been for less than `MAX_YIELD_MS`. */

@@ -11,6 +11,7 @@ import { triggerOf } from '../../protocol/schedule/due'
 import { paydayWorkOf } from '../../protocol/settle/safe-batch/item-keys'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { mapConcurrent } from '../async/map-concurrent'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
 import { isPrepared, loadVersion } from '../runs/load'
@@ -38,7 +39,11 @@ export async function checkPaydays(deps: RuntimeDeps, signal?: AbortSignal): Pro
     if (due.length === 0) return
     await mapConcurrent([...new Set(due.map(({ deployment }) => deployment))], async (deployment) => {
       try {
-        for (const row of due) if (row.deployment === deployment && !signal?.aborted) await checkRow(deps, row, problems)
+        for (const row of due) {
+          if (row.deployment !== deployment || signal?.aborted) continue
+          markProgress(signal)
+          await checkRow(deps, row, problems)
+        }
       } catch (error) {
         broken.push(deployment)
         deps.log(`The paydays of ${deployment} cannot be checked: ${Fault.from(error).message}`, { deployment })

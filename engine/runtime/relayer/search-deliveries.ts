@@ -4,6 +4,7 @@ import { blocksIn } from '../../../bricks/kit/chains/block-span'
 import type { Chain } from '../../interfaces'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
 import { DELIVERY_SELECTORS, type DeliveryEvent, readDeliveryEvent } from '../../protocol/settle/delivery-event'
+import { markProgress } from '../async/stuck-loops'
 
 /** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
 export const FIRST_RANGE = 10_000n
@@ -38,16 +39,17 @@ export async function searchDeliveries(
   return listDeliveries(chain, { ...filter, from: first, to: last }, isLast)
 }
 
-/** Does the same for a range of blocks. */
+/** Does the same for a range of blocks. That may take thousands of requests, so each counts as progress of `loop`. */
 export async function listDeliveries(
   chain: Chain,
-  { anchor, deployment, runs, from: first, to: last }: DeliveryFilter & { from: bigint; to: bigint },
+  { anchor, deployment, runs, from: first, to: last, loop }: DeliveryFilter & { from: bigint; to: bigint; loop?: AbortSignal | undefined },
   isLast: (event: DeliveryEvent) => boolean = () => false,
 ) {
   const topics = [DELIVERY_SELECTORS, deployment, ...(runs ? [runs] : [])]
   const maxRequests = BigInt(Math.ceil(blocksIn(SEARCHED_HISTORY, chain.settings) / PUBLIC_RANGE))
   const events: (DeliveryEvent & { hash: Hex; block: bigint })[] = []
   for (let [from, range] = [first, FIRST_RANGE]; from <= last; ) {
+    markProgress(loop)
     const to = from + range - 1n < last ? from + range - 1n : last
     try {
       for (const log of await chain.logs({ address: anchor, topics, from, to })) {

@@ -19,7 +19,7 @@ const COSTLY_FAULTS = new Set(['extrinsic_failed', 'chain_not_writable'])
 const WITHDRAW_RETRY_MS = 60_000
 
 /** Does a chain’s pending work once, as its leader. Returns false if there was none, in which case no request was sent. */
-export async function pollChain(deps: RuntimeDeps, chain: SubstrateChain, memory: LeaderMemory): Promise<boolean> {
+export async function pollChain(deps: RuntimeDeps, chain: SubstrateChain, memory: LeaderMemory, loop?: AbortSignal): Promise<boolean> {
   const { store, clock } = deps
   const { id, local } = chain.settings
   const [accounts, proposals, extrinsics] = await Promise.all([
@@ -46,23 +46,30 @@ export async function pollChain(deps: RuntimeDeps, chain: SubstrateChain, memory
 
   try {
     const view = await viewOf(deps, chain, memory)
-    await trackExtrinsics(view, extrinsics)
+    await trackExtrinsics(view, extrinsics, loop)
     const due = accounts.filter(({ deploymentId }) => isDue(deploymentId))
-    await mapConcurrent(due, async (account) => {
-      const open = proposals.find(({ deploymentId, status }) => deploymentId === account.deploymentId && status === 'open')
-      try {
-        await advanceAccount(view, account, open, waitingOf(account))
-        if (account.problem !== null) await storeAccountProblem(deps, account, [], null)
-      } catch (error) {
-        await fail(account, error)
-      }
-    })
+    await mapConcurrent(
+      due,
+      async (account) => {
+        const open = proposals.find(({ deploymentId, status }) => deploymentId === account.deploymentId && status === 'open')
+        try {
+          await advanceAccount(view, account, open, waitingOf(account))
+          if (account.problem !== null) await storeAccountProblem(deps, account, [], null)
+        } catch (error) {
+          await fail(account, error)
+        }
+      },
+      loop,
+    )
     const withdrawing = proposals.filter(({ id, status }) => status === 'withdrawing' && isDue(id))
-    await mapConcurrent(withdrawing, (proposal) =>
-      withdrawProposal(view, proposal).catch((error: unknown) => {
-        if (!memory.backoff.has(proposal.id)) deps.log(`Cancelling a multisig call: ${Fault.from(error).message}`, logContextOf(proposal))
-        memory.backoff.set(proposal.id, { untilMs: clock.nowMs() + WITHDRAW_RETRY_MS, failures: 0 })
-      }),
+    await mapConcurrent(
+      withdrawing,
+      (proposal) =>
+        withdrawProposal(view, proposal).catch((error: unknown) => {
+          if (!memory.backoff.has(proposal.id)) deps.log(`Cancelling a multisig call: ${Fault.from(error).message}`, logContextOf(proposal))
+          memory.backoff.set(proposal.id, { untilMs: clock.nowMs() + WITHDRAW_RETRY_MS, failures: 0 })
+        }),
+      loop,
     )
   } catch (error) {
     if (!(error instanceof Fault)) throw error

@@ -5,6 +5,7 @@ import { readBalance } from '../../protocol/polkadot/account-state'
 import { ERA_BLOCKS, extrinsicHash } from '../../protocol/polkadot/extrinsic'
 import { type ExtrinsicResult, readExtrinsicResult } from '../../protocol/polkadot/extrinsic-result'
 import type { Inclusion } from '../../protocol/polkadot/records'
+import { markProgress } from '../async/stuck-loops'
 import type { ChainView } from './view'
 
 /**
@@ -19,7 +20,7 @@ const BLOCKS_UNTIL_STALLED = 20
 const UNKNOWN_RESULT: ExtrinsicResult = { feePlanck: '0' }
 
 /** Follows extrinsics into blocks, back out of them after a reorg, and to finality. Pending ones are sent again once for each new head. */
-export async function trackExtrinsics(view: ChainView, extrinsics: readonly ExtrinsicRecord[]): Promise<void> {
+export async function trackExtrinsics(view: ChainView, extrinsics: readonly ExtrinsicRecord[], loop?: AbortSignal): Promise<void> {
   const { deps, chain, head, final, memory } = view
   const hashes = new Map<number, Hex | null>([[final.number, final.hash]])
   async function hashAt(number: number) {
@@ -27,6 +28,7 @@ export async function trackExtrinsics(view: ChainView, extrinsics: readonly Extr
     return hashes.get(number) ?? null
   }
   for (const extrinsic of extrinsics) {
+    markProgress(loop)
     const known = extrinsic.inclusion
     const isStillIncluded = known && known.number <= head.number && (await hashAt(known.number)) === known.hash
     const inclusion = isStillIncluded ? known : await findInclusion(view, extrinsic, hashAt)

@@ -4,6 +4,7 @@ import { readBalance } from '../../protocol/polkadot/account-state'
 import { accountOfKey, publicKeyOf } from '../../protocol/polkadot/accounts'
 import { ERA_BLOCKS } from '../../protocol/polkadot/extrinsic'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import type { ChainWatchers } from '../tx-monitor/watch-chains'
 import { pollChain } from './poll-chain'
@@ -17,11 +18,12 @@ const MAX_REFUNDS = 50
  * Returns the balances of simulated workers that no committee needs to the relayer. That empties their accounts and resets their nonces, so
  * it waits until the era of their last extrinsic is over, which could otherwise be replayed.
  */
-async function refundWorkers(view: ChainView): Promise<void> {
+async function refundWorkers(view: ChainView, loop: AbortSignal): Promise<void> {
   const { deps, chain, final } = view
   const { id } = chain.settings
   const to = accountOfKey(publicKeyOf(deps.substrateRelayer))
   for (const { worker: index, account, deploymentId } of await deps.store.idleFundedWorkers(id, final.number - ERA_BLOCKS, MAX_REFUNDS)) {
+    markProgress(loop)
     const { free, reserved } = await readBalance(chain, account, final.hash)
     const [[address], [key]] = await Promise.all([deps.workers.addresses([index]), deps.workers.publicKeys([index])])
     if (free === 0n && reserved === 0n) await deps.store.markRefunded(id, account)
@@ -91,22 +93,23 @@ function leadChain(deps: RuntimeDeps, chain: SubstrateChain): PollLoop {
     return acquiredLease !== null
   }
 
-  async function maintain() {
+  async function maintain(loop: AbortSignal) {
     maintainAtMs = clock.nowMs() + MAINTENANCE_MS
     await store.pruneExtrinsics(id, clock.nowMs() - RETENTION_MS)
-    if ((await store.idleFundedWorkers(id, Number.MAX_SAFE_INTEGER, 1)).length > 0) await refundWorkers(await viewOf(deps, chain, memory))
+    if ((await store.idleFundedWorkers(id, Number.MAX_SAFE_INTEGER, 1)).length > 0)
+      await refundWorkers(await viewOf(deps, chain, memory), loop)
   }
 
   const onError = (message: string) => deps.log(`Writing to ${name}: ${message}`, { chain: id })
-  const loop = startPollLoop({ clock, onError, retryMs: RETRY_MS }, async () => {
+  const loop = startPollLoop({ clock, onError, retryMs: RETRY_MS }, async ({ signal }) => {
     if (!isWritable && (await store.busySubstrateAccounts(id)).length === 0) return IDLE_MS
     if (!(await tryAcquireLease())) return RETRY_MS
     if (isWritable && clock.nowMs() >= discoverAtMs) {
       discoverAtMs = clock.nowMs() + IDLE_MS
       await store.addSubstrateAccounts(id)
     }
-    const isBusy = await pollChain(deps, chain, memory)
-    if (clock.nowMs() >= maintainAtMs) await maintain()
+    const isBusy = await pollChain(deps, chain, memory, signal)
+    if (clock.nowMs() >= maintainAtMs) await maintain(signal)
     return isBusy ? Math.min(Math.max(chain.settings.blockTimeMs / 2, POLL_MS.min), POLL_MS.max) : IDLE_MS
   })
   return {

@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { NonceRecord } from '../../adapters/prisma/store'
 import type { BlockRef, Chain, SettlementRecord, TxRecord } from '../../interfaces'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { openAccount } from '../relayer/open-account'
 import { lowerAddress } from '../relayer/relay'
@@ -34,7 +35,7 @@ export const listenForReorgs = (deps: RuntimeDeps): Promise<() => Promise<void>>
  * still matches. Those that were dropped are reopened, and all open transactions are rebroadcast in nonce order.
  * Returns the chain’s head, or the newest block stored as mined if the node is behind it or on a shorter branch.
  */
-export async function checkChainForReorg(deps: RuntimeDeps, chain: Chain): Promise<BlockRef> {
+export async function checkChainForReorg(deps: RuntimeDeps, chain: Chain, loop?: AbortSignal): Promise<BlockRef> {
   const head = await chain.head()
   await openAccount(deps, chain)
   const droppedNonces = await findDroppedNonces(deps, chain, head)
@@ -52,6 +53,7 @@ export async function checkChainForReorg(deps: RuntimeDeps, chain: Chain): Promi
     open.map(({ nonce }) => nonce),
   )
   for (const record of open) {
+    markProgress(loop)
     const signed = sent.filter(({ nonce }) => nonce === record.nonce)
     await rebroadcast(deps, chain, record, signed).catch((error: unknown) =>
       deps.log(`Nonce ${record.nonce}: ${Fault.from(error).message}`),

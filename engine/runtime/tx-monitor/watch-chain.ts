@@ -45,8 +45,8 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
 
   async function runAsLeader(isLost: () => boolean) {
     const formerRelayers = await registerRelayer(deps, chain)
-    for (const one of formerRelayers) await checkChainForReorg(deps, one)
-    let previous: PollState = { head: await checkChainForReorg(deps, chain), followTo: 0n, hasGap: false, recheckAtMs: 0 }
+    for (const one of formerRelayers) await checkChainForReorg(deps, one, stopping.signal)
+    let previous: PollState = { head: await checkChainForReorg(deps, chain, stopping.signal), followTo: 0n, hasGap: false, recheckAtMs: 0 }
     await resumeSettling(deps)
     let isBusy = true
     let queriedMs = 0
@@ -54,7 +54,7 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
     while (!stopping.signal.aborted && !isLost()) {
       const fromMs = deps.clock.monotonicMs()
       const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < FALLBACK_POLL_MS
-      const mode = { isQuiet, isKicked }
+      const mode = { isQuiet, isKicked, loop: stopping.signal }
       isKicked = false
       if (!isQuiet) queriedMs = fromMs
       const found = await poll(deps, chain, formerRelayers, previous, mode)
@@ -140,7 +140,7 @@ async function poll(
   chain: Chain,
   formerRelayers: readonly Chain[],
   previous: PollState,
-  { isQuiet, isKicked }: { isQuiet: boolean; isKicked: boolean },
+  { isQuiet, isKicked, loop }: { isQuiet: boolean; isKicked: boolean; loop: AbortSignal },
 ): Promise<ChainPoll & PollState & FinalityStatus & { isRejected: boolean }> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(deps, chain, formerRelayers)
@@ -157,14 +157,14 @@ async function poll(
   const isAboveHead = !nodeMayLag(chain) && open?.settlements.some(({ blockNumber }) => (blockNumber ?? 0n) > head.number)
   const shouldRecheck = mayRecheck && (isBlocked || isAboveHead)
   if (shouldRecheck || (await wasReorged(chain, previous.head, head))) {
-    for (const one of [...formerRelayers, chain]) await checkChainForReorg(deps, one)
+    for (const one of [...formerRelayers, chain]) await checkChainForReorg(deps, one, loop)
     open = await readOpen(deps, chain, formerRelayers)
   }
   if (id === deps.homeChain) await sealEpochEarly(deps, head.timeMs)
   const nextRecheckMs = nowMs + rebroadcastIntervalMs(chain)
   const found = { ...idleResult, head, hasGap: false, recheckAtMs: shouldRecheck ? nextRecheckMs : previous.recheckAtMs }
   if (open === null) return found
-  const settled = await watchFinality(deps, chain, open.settlements, head)
+  const settled = await watchFinality(deps, chain, open.settlements, head, loop)
   let waiting = 0
   for (const one of [chain, ...formerRelayers]) {
     const nonces = open.nonces.filter(({ address }) => address === lowerAddress(one.relayer))

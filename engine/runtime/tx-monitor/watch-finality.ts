@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import type { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, Receipt, RunChange, SettlementRecord } from '../../interfaces'
+import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled, finishSingleReport } from '../runs/finish'
@@ -30,10 +31,12 @@ export async function watchFinality(
   chain: Chain,
   open: readonly SettlementRecord[],
   head: BlockRef,
+  loop?: AbortSignal,
 ): Promise<FinalityStatus> {
   const confirmed = new Set<SettlementRecord>()
   let nextInMs = Number.POSITIVE_INFINITY
   for (const settlement of open) {
+    markProgress(loop)
     const { status, delivered, blockNumber, blockHash } = settlement
     // A call that reverted can still be delivered, so its confirmations decide nothing.
     const confirmations = status === 'included' && delivered ? await loadConfirmations(deps, chain, settlement) : null

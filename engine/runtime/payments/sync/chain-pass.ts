@@ -2,6 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import type { BlockRef, Chain } from '../../../interfaces'
 import type { PaymentJob } from '../../../protocol/payments/payment'
+import { markProgress } from '../../async/stuck-loops'
 import { FIRST_RANGE, RANGE_DIVISOR, RATE_LIMITED } from '../../relayer/search-deliveries'
 import { topicsOf } from './module-events'
 
@@ -45,6 +46,7 @@ export async function readPage(pass: ChainPass, jobs: readonly PaymentJob[], fir
     const from = last - range < first ? first : last - range + 1n
     try {
       pass.requestsLeft--
+      markProgress(pass.signal)
       const logs = await pass.chain.logs({ address: SAFE_CALLS_ADDRESS, topics: topicsOf(jobs), from, to: last })
       const blocks = [...new Map(logs.map(({ hash, block }) => [hash, block])).values()]
       const cut = blocks.length > TRANSACTIONS_PER_PAGE ? blocks.at(-TRANSACTIONS_PER_PAGE) : undefined

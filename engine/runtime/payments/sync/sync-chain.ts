@@ -3,6 +3,7 @@
 
 import type { PaymentCursor } from '../../../adapters/prisma/store'
 import { createLruCachePerDeps } from '../../async/lru-cache'
+import { markProgress } from '../../async/stuck-loops'
 import type { RuntimeDeps } from '../../deps'
 import { type ChainPass, canContinue, readPage } from './chain-pass'
 import { checkIds, hasOnlyIds, isFullyRecorded, readUsage } from './count-keys'
@@ -49,6 +50,7 @@ export async function syncChain(deps: RuntimeDeps, pass: ChainPass, jobs: readon
   const toCheck = scans.filter((scan) => refused.has(scan) || nextCheckOf(scan) <= deps.clock.nowMs())
   for (const scan of toCheck.sort((a, b) => nextCheckOf(a) - nextCheckOf(b))) {
     if (!canContinue(pass)) break
+    markProgress(pass.signal)
     if (refused.has(scan)) await pauseSearch(deps, pass, scan)
     else if (hasUnsearched(scan)) await endNeedlessSearch(deps, pass, scan)
     else await checkSearched(deps, pass, scan, 0)

@@ -25,13 +25,17 @@ export async function syncPayments(deps: RuntimeDeps, { signal, isDue = () => tr
   const jobs = (await listFollowedJobs(deps)).filter((job) => !('cursor' in job) || !isFinished(job) || hasUnsearched(job))
   const jobsOn = ({ settings }: Chain) => jobs.filter(({ chain }) => chain === settings.id)
   const chains = [...deps.chains.values()].filter((chain) => jobsOn(chain).length > 0)
-  await mapConcurrent(chains.filter(isDue), async (chain) => {
-    try {
-      await syncChain(deps, await openPass(chain, signal), jobsOn(chain))
-    } catch (error) {
-      if (!signal?.aborted) logFailure(deps, chain.settings.id, error)
-    }
-  })
+  await mapConcurrent(
+    chains.filter(isDue),
+    async (chain) => {
+      try {
+        await syncChain(deps, await openPass(chain, signal), jobsOn(chain))
+      } catch (error) {
+        if (!signal?.aborted) logFailure(deps, chain.settings.id, error)
+      }
+    },
+    signal,
+  )
   return chains
 }
 

@@ -10,6 +10,7 @@ import { requestOf } from '../../../protocol/payments/requests'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { leaveOutAdvice } from '../../../protocol/settle/safe-batch/explain'
 import { PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
+import { markProgress } from '../../async/stuck-loops'
 import type { RuntimeDeps } from '../../deps'
 import { isPrepared, withVersion } from '../../runs/load'
 import { outcomeOf } from '../../runs/outcome'
@@ -42,12 +43,14 @@ export async function adoptReleasedItems(deps: Deps, signal?: AbortSignal): Prom
   // Rows come first, because a report leaves a row alone if both are polled.
   for (const { version, endedRuns: _, ...job } of await deps.store.jobsWithUnpaidPayments(0)) {
     if (signal?.aborted) return false
+    markProgress(signal)
     await adoptListRows(deps, job, version).catch(logFailure(`deployment ${job.deployment}`))
   }
   for (const item of await deps.store.releasedReports()) {
     if (signal?.aborted) return false
     // The ids of such a report are used, so the chain’s record would close its item although the owner must judge the difference.
     if (item.cause === 'safe_items_differ') continue
+    markProgress(signal)
     await adoptItem(deps, item).catch(logFailure(`run ${item.run}`))
   }
   return isComplete

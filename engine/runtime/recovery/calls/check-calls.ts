@@ -30,14 +30,18 @@ const MAX_INTERVAL_MS = 60_000
 const BACKOFF = 16
 
 /** Checks one batch of the recovered calls that are due by `dueMs` on chain. Returns whether there may be more. */
-export async function checkRecoveredCalls(deps: RuntimeDeps, dueMs: number): Promise<boolean> {
+export async function checkRecoveredCalls(deps: RuntimeDeps, dueMs: number, loop?: AbortSignal): Promise<boolean> {
   const { store, clock } = deps
   const due = await store.dueRecoveredCalls(dueMs, BATCH_SIZE)
-  await mapConcurrent(due, async (recovered) => {
-    const { call = recovered.call, isDone } = await checkCall(deps, recovered)
-    const waitMs = Math.min(Math.max((clock.nowMs() - call.run.dueMs) / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS)
-    await store.saveRecoveredCall({ ...recovered, call }, isDone ? null : clock.nowMs() + Math.ceil(waitMs))
-  })
+  await mapConcurrent(
+    due,
+    async (recovered) => {
+      const { call = recovered.call, isDone } = await checkCall(deps, recovered)
+      const waitMs = Math.min(Math.max((clock.nowMs() - call.run.dueMs) / BACKOFF, MIN_INTERVAL_MS), MAX_INTERVAL_MS)
+      await store.saveRecoveredCall({ ...recovered, call }, isDone ? null : clock.nowMs() + Math.ceil(waitMs))
+    },
+    loop,
+  )
   return due.length === BATCH_SIZE
 }
 

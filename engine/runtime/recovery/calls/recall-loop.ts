@@ -22,7 +22,7 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
   })
   // The time is fixed, so that a pass ends even if a slow chain lets the first calls become due again.
   const dueMs = deps.clock.nowMs()
-  for (let hasMore = true; hasMore && !signal?.aborted; markProgress(signal)) hasMore = await checkRecoveredCalls(deps, dueMs)
+  for (let hasMore = true; hasMore && !signal?.aborted; ) hasMore = await checkRecoveredCalls(deps, dueMs, signal)
   // Paydays come last, because one whose call the nodes have returned needs no second item.
   await checkPaydays(deps, signal)
   await reviewUnpaidPayments(deps)
