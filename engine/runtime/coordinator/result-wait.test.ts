@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { DAY_MS } from '../../../bricks/kit/time/day'
 import { createManualClock } from '../testing/test-clock.fixture'
 import { MAX_SLEEP_MS } from './effects/effect'
-import { recordUndecidedCheck } from './result-wait'
+import { recordEngineWork, recordUndecidedCheck } from './result-wait'
 
 const EXPIRY_MS = Date.parse('2027-03-12T01:00Z')
 const HOUR_MS = DAY_MS / 24
@@ -33,4 +33,13 @@ test.each([
   expect(hoursUntilOver(engine, 20 * HOUR_MS)).toBeNull()
   engine.clock.shiftWallClock(pauseMs)
   expect(hoursUntilOver(engine)).toBe(hours)
+})
+
+test('the day goes on while other engines take the checks', () => {
+  const engine = { clock: createManualClock(EXPIRY_MS) }
+  for (let passedMs = 0; passedMs < 20 * HOUR_MS; passedMs += HOUR_MS / 2) {
+    recordEngineWork(engine)
+    engine.clock.shiftWallClock(HOUR_MS / 2)
+  }
+  expect(hoursUntilOver(engine)).toBe(4)
 })

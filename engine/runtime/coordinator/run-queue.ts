@@ -11,6 +11,7 @@ import type { RuntimeDeps } from '../deps'
 import { ACTIVE_STATUSES, endRun } from '../runs/finish'
 import { loadVersion } from '../runs/load'
 import { driveRun } from './drive'
+import { recordEngineWork } from './result-wait'
 
 /** The maximum number of runs that this process works on concurrently. */
 const MAX_CONCURRENT_RUNS = 96
@@ -146,6 +147,7 @@ export function startRunQueue(deps: RuntimeDeps, claims: Claims): RunQueue {
       )
       try {
         const claimed = await claims.take(limit, clock.nowMs())
+        recordEngineWork(deps)
         if (claimed.length > 0) claimedMs = polledMs
         if (claimed.length === CLAIM_BATCH_SIZE) pause.end()
         for (const run of claimed) {
