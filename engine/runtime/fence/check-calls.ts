@@ -8,6 +8,7 @@ import { workOf } from '../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../protocol/settle/safe-batch/batch'
 import { hasCopiedIds } from '../../workflow/compile/copied-ids'
 import { findBrick } from '../../workflow/compile/resolve'
+import { waitAtMost } from '../async/wait-at-most'
 import type { RuntimeDeps } from '../deps'
 import { type LoadedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
@@ -15,12 +16,14 @@ import { describeCall } from './describe-call'
 import { guardedWritesOf, isDeduplicating, isPaidByCopiedIds, relatedIdsOf } from './guarded-calls'
 import { type CallFacts, type CallHold, judgeCall } from './judge-call'
 import { type Fence, invalidateFence, letsCopiedIdsPass, readFence } from './read-fence'
-import { awaitRefresh, refreshScan } from './scan-loop'
+import { awaitRefresh, refreshScan, searchToHead } from './scan-loop'
 
 /** After a restore, a run waits this long for the search, before it gives up its place and tries again later. */
 const SEARCH_WAIT_MS = 5_000
 /** A search that has outlasted the run’s observation gets this much longer. */
 const REFRESH_WAIT_MS = 500
+/** How long a call waits for the search that shows whether an equal one was redelivered. It then counts as a repeat. */
+const REDELIVERY_SEARCH_MS = 30_000
 
 /** A retry’s own bundle has no steps. */
 const versionOf = (deps: RuntimeDeps, { run }: LoadedRun) => loadVersion(deps, run.deploymentId, run.version)
@@ -72,16 +75,29 @@ export async function findCallHolds(deps: RuntimeDeps, loaded: LoadedRun, report
   if (calls.length === 0) return holds
   await awaitRefresh(deps, (await readFence(deps, version)).cursors, REFRESH_WAIT_MS)
   for (const report of calls) {
-    const fence = await readFence(deps, version)
+    let fence = await readFence(deps, version)
     if (fence.state === 'down' && !fence.hasUnknownCalls) break
     const { slot, chain, receiver } = report
     const work = workOf(report)
     const attemptIds = relatedIdsOf(run, slot)
     const summary = describeCall(version.bundle.content, catalogue, report)
+    const findUnknown = async () => (await store.findUnknownCalls(run.deploymentId, attemptIds, work)).filter((one) => one.chain === chain)
+    let unknown = await findUnknown()
+    const nowMs = clock.nowMs()
+    let searchedUntilMs = nowMs
+    const cursor = fence.cursors.find((one) => one.chain === chain)
+    // Anyone may have redelivered a reverted call while no engine ran, so only the chain can show that it has expired undelivered.
+    const expiries = unknown.flatMap((one) => (one.work === work && !one.delivered ? one.timeMs + version.terms.validityMs : []))
+    if (cursor && expiries.some((expiryMs) => cursor.timeMs <= expiryMs && expiryMs < nowMs)) {
+      if (!(await waitAtMost(clock, REDELIVERY_SEARCH_MS, searchToHead(deps, cursor)))) searchedUntilMs = cursor.timeMs
+      fence = await readFence(deps, version)
+      unknown = await findUnknown()
+    }
     const { hold, matches } = judgeCall({
       fence,
       attemptIds,
-      nowMs: clock.nowMs(),
+      nowMs,
+      searchedUntilMs,
       validityMs: version.terms.validityMs,
       call: {
         run: run.id,
@@ -92,7 +108,7 @@ export async function findCallHolds(deps: RuntimeDeps, loaded: LoadedRun, report
         isKeyed: isKeyed(batchOf(report)),
         hasCopiedIds: isPaidByCopiedIds(catalogue, version, report),
       },
-      unknown: (await store.findUnknownCalls(run.deploymentId, attemptIds, work)).filter((one) => one.chain === chain),
+      unknown,
       siblingSlots: calls.flatMap((other) => (other !== report && other.receiver === receiver ? other.slot : [])),
       origin: originOf(deps, loaded),
       repeatedBy: repeatedByOf(catalogue, version),

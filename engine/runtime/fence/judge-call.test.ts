@@ -37,6 +37,7 @@ test.each([
   ['an equal message after a week', { ...SENDER, nowMs: 8 * DAY_MS }, [{}], undefined, 0],
   ['a message whose reverted call can be redelivered', { ...SENDER, nowMs: 1 }, [{ delivered: false }], 'call_repeats', 1],
   ['a message whose reverted call has expired', SENDER, [{ delivered: false }], undefined, 0],
+  ['a message whose reverted call has expired unsearched', { ...SENDER, searchedUntilMs: 1 }, [{ delivered: false }], 'call_repeats', 1],
   ['a payment whose id the chain checks', { ...SENDER, call: { ...call, isKeyed: true } }, [{}], undefined, 0],
   ['ids from the source beside a lost call without an id', { ...COPIED, fence: UP }, [], undefined, 0],
   ['ids from state behind the fence', { call: { ...call, isKeyed: true }, fence: UP }, [], 'calls_held', 0],

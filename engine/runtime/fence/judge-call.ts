@@ -22,6 +22,8 @@ export interface CallFacts {
   /** What can bring lost work again under a new run id: a source behind state that has forgotten it, or a sender that repeats it. */
   repeatedBy: 'state' | 'sender' | null
   nowMs: number
+  /** Until when the chain has been searched for redeliveries, if that is earlier than `nowMs`. */
+  searchedUntilMs?: number | undefined
   validityMs: number
 }
 
@@ -61,9 +63,12 @@ function isEarlierAttempt({ runId, slot, receiver }: UnknownCall, { call, attemp
   return runId === call.run ? slot !== call.slot : attemptIds.includes(runId)
 }
 
-/** Whether an unknown call does the same as this one. One that has reverted can be redelivered until it expires. */
-const isTwin = ({ work, status, matchedBy, delivered, timeMs }: UnknownCall, { call, nowMs, validityMs }: CallFacts): boolean =>
-  work === call.work && (status !== 'matched' || matchedBy === call.run) && (delivered || nowMs <= timeMs + validityMs)
+/** Whether an unknown call does the same as this one. One that has reverted counts until the chain is searched up to its expiry. */
+function isTwin({ work, status, matchedBy, delivered, timeMs }: UnknownCall, facts: CallFacts): boolean {
+  const { call, nowMs, searchedUntilMs = nowMs, validityMs } = facts
+  const mayBeDelivered = delivered || searchedUntilMs <= timeMs + validityMs
+  return work === call.work && (status !== 'matched' || matchedBy === call.run) && mayBeDelivered
+}
 
 function canComeAgain({ status, updatedMs }: UnknownCall, { origin, repeatedBy, nowMs }: CallFacts): boolean {
   // Nodes have returned a state that knows their calls.
@@ -90,6 +95,6 @@ const idTaken = ({ call }: CallFacts, other: UnknownCall): CallHold => ({
 
 const repeats = ({ call }: CallFacts, other: UnknownCall): CallHold => ({
   code: 'call_repeats',
-  message: `The call “${call.summary}” was not made, because it seems to repeat the one ${describeTimeOfCall(other)}${other.delivered ? '' : ', which reverted and can still be redelivered'}.`,
+  message: `The call “${call.summary}” was not made, because it seems to repeat the one ${describeTimeOfCall(other)}${other.delivered ? '' : ', which reverted, but which anyone can redeliver until it expires'}.`,
   remedy: 'Check its receiver. If the work is done, dismiss this item. Otherwise, have it submitted as new work.',
 })

@@ -93,6 +93,20 @@ export function refreshScan(deps: RuntimeDeps, cursor: Cursor): Promise<void> {
   return done
 }
 
+/** Searches an EVM chain for one deployment’s calls now, and returns whether that has covered the present. It never rejects. */
+export async function searchToHead(deps: RuntimeDeps, cursor: Cursor): Promise<boolean> {
+  const chain = deps.chains.get(cursor.chain)
+  try {
+    const isBehind = Boolean((await deps.findBehind?.(cursor.chain, 'latest'))?.length)
+    return chain !== undefined && !isBehind && (await scanEvm(deps, chain, [cursor])) === 'complete'
+  } catch (error) {
+    logFailure(deps, cursor.chain, error)
+    return false
+  } finally {
+    invalidateFence(deps, cursor.deploymentId)
+  }
+}
+
 /** Waits up to `maxMs` for the searches that `refreshScan` has started for these cursors. */
 export async function awaitRefresh(deps: RuntimeDeps, cursors: readonly Cursor[], maxMs: number): Promise<void> {
   const running = cursors.flatMap(({ deploymentId, chain }) => refreshes(deps).get(`${deploymentId}/${chain}`)?.done ?? [])
