@@ -69,7 +69,7 @@ test.each([
   startAlertLoop({ store, clock: { nowMs: () => 1_000_000 + elapsedMs, monotonicMs: () => 500 + elapsedMs } })
   const counts = []
   for (elapsedMs of [firstMs - 1, firstMs, firstMs + 59_999, firstMs + 60_000]) {
-    await loop.mock.lastCall[1]()
+    await loop.mock.lastCall[1]({})
     counts.push(store.clearFirstScan.mock.calls.length)
   }
   expect(counts).toEqual([0, 1, 1, 2])

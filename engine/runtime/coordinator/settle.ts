@@ -83,14 +83,16 @@ export async function settle(deps: RuntimeDeps, loaded: AttestedRun): Promise<nu
   const results = await Promise.all([...new Set(unsent.map(({ report }) => report.chain))].map(deliver))
   const failures = results.flatMap((result) => result.failures)
   const waits = failures.map(({ waitMs }) => waitMs)
+  let isUnconfirmed = false
   if (failures.length > 0 || before.some((slot) => slot.state === 'expired' || failureOf(slot) || slot.settlement?.delivered === false)) {
     const isStuck = (slot: SlotResult) => slot.state === 'unsent' || slot.state === 'expired' || failureOf(slot)
     const stuck = (await loadSlotResults(deps, id, outcome.reports)).filter(isStuck)
     const { events, isWaiting, isIncomplete } = await checkUndelivered(deps, loaded, stuck)
     if (events.length > 0 && (await advanceRun(deps, { run: id, from: ['settling'], events }))) return deps.clock.nowMs()
+    isUnconfirmed = isIncomplete
     if (isWaiting || isIncomplete) waits.push(...stuck.filter(failureOf).map((slot) => pollIntervalMs(deps, slot)))
   }
-  if (await finishIfSettled(deps, id)) return null
+  if (await finishIfSettled(deps, id, { isUnconfirmed })) return null
   const hasProgressed = results.some((result) => result.hasProgressed)
   const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
   const waitsFor = failures.length > 0 ? 'relayer' : null

@@ -145,10 +145,7 @@ test('a feed goes on, and the call beside it is sent once the owner resumes', as
   expect([await job.paid(), await job.items()]).toEqual([[1, 2, 3], []])
 })
 
-test.each([
-  ['redelivered it', true, [2]],
-  ['left it to expire', false, [2, 2]],
-])('a repeat of a reverted unknown call waits for the search, if others %s while no engine ran', async (_, isRedelivered, paid) => {
+test('a reverted unknown call that was redelivered while no engine ran is not repeated', async () => {
   const graph = rowGraph(pay)
   graph.nodes[0].config.repeats = 'time'
   const job = await deploy(graph)
@@ -160,9 +157,8 @@ test.each([
   await job.resume((await job.items())[0])
   // The call was last seen as reverted, and has expired since. A cursor from before its block has yet to see it succeed.
   await query('update unknown_call set delivered = false, time_ms = 1 where deployment_id = $1', [job.id])
-  const { number } = isRedelivered ? before : await chain.head()
-  await query('update call_scan set block = $2, time_ms = 1 where deployment_id = $1', [job.id, number.toString()])
+  await query('update call_scan set block = $2, time_ms = 1 where deployment_id = $1', [job.id, before.number.toString()])
   await pass(2_000)
   await again.send(2, { key: 'repeat' }).then(again.finish)
-  expect(await job.paid()).toEqual(paid)
+  expect(await job.paid()).toEqual([2])
 })

@@ -26,7 +26,7 @@ import { isWriteRow } from './results/write-results'
 import { recordReports } from './safe/record-reports'
 import { loadReviewedSlots, wakeForReview } from './safe/review-batches'
 import { loadStateUse, statesOf, withoutLateState } from './state'
-import { whyExpired } from './why-expired'
+import { whyExpired, whyUnconfirmed } from './why-expired'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
 export interface EndReason {
@@ -83,8 +83,11 @@ export async function endRun(
 
 const NOTHING_SENT = 'Nothing was sent, because the id of every item had already been used.'
 
-/** Ends a settling run if every report is delivered, failed or expired. Returns false while a report or an effect is still pending. */
-export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boolean> {
+/**
+ * Ends a settling run if every report is delivered, failed or expired. Returns false while a report or an effect is still pending.
+ * `isUnconfirmed` says that a chain could not be asked about the undelivered reports.
+ */
+export async function finishIfSettled(deps: RuntimeDeps, id: Hex, { isUnconfirmed = false } = {}): Promise<boolean> {
   const loaded = await loadRun(deps, id, ['settling'])
   if (!loaded || !isPrepared(loaded)) return true
   const { run } = loaded
@@ -104,7 +107,7 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex): Promise<boole
   const states = slots.filter(isSlotUsed).some(({ report }) => hasWrite(policy, report, 'commitsState'))
     ? statesOf(stored, run.prepared)
     : {}
-  const why = { ...undeliveredReason(run, slots), ...(blockedFeeds && { blockedFeeds }) }
+  const why = { ...undeliveredReason(run, slots, isUnconfirmed), ...(blockedFeeds && { blockedFeeds }) }
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', why, states)
   return true
 }
@@ -265,14 +268,17 @@ export function revertedReason({ code, message, remedy, receiver }: FailedDelive
   return { reason: message, code, remedy: isAdvised ? `${remedy} ${resend}` : remedy }
 }
 
-function undeliveredReason(run: RunRecord, slots: readonly SlotResult[]): EndReason {
+function undeliveredReason(run: RunRecord, slots: readonly SlotResult[], isUnconfirmed: boolean): EndReason {
   const failures = slots.flatMap((slot) => (slot.state === 'failed' ? [slot.failure] : []))
   const expiredSlots = slots.filter(({ state }) => state === 'expired')
   const expired = expiredSlots.length
   const cause = run.reason && run.reason !== run.prepared?.note ? ` ${run.reason}` : ''
-  const expiry = expired === 0 ? '' : `${expired} of ${slots.length} reports did not reach their chain before they expired.${cause}`
+  const unconfirmed = isUnconfirmed ? whyUnconfirmed(expired, slots.length, cause) : undefined
+  const missed = `${expired} of ${slots.length} reports did not reach their chain before they expired.${cause}`
+  const expiry = expired === 0 ? '' : (unconfirmed?.reason ?? missed)
   const [first] = failures
-  if (!first) return whyExpired(expiry, { hasCause: cause !== '', hasTransaction: expiredSlots.some(({ settlement }) => settlement) })
+  if (!first)
+    return unconfirmed ?? whyExpired(expiry, { hasCause: cause !== '', hasTransaction: expiredSlots.some(({ settlement }) => settlement) })
   const messages = [...new Set(failures.map(({ message }) => message))].slice(0, MAX_LISTED_FAILURES)
   const count = slots.length === 1 ? '' : `${failures.length} of ${slots.length} deliveries failed.`
   return { ...revertedReason(first), reason: joinSentences([...messages, count, expiry]) }
