@@ -16,27 +16,38 @@ const SPECIFIER = /^(?!\s*\/?\*)(.*\b(?:from |import\()['"])([^'"]+)/gm
 export async function buildSdk(root) {
   const into = path.join(root, 'dist/sdk')
   const stampFile = path.join(into, 'sources.sha256')
-  const stamp = stampOf(root)
+  const client = await bundleClient(root)
+  const stamp = stampOf(root, client)
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return
   const declarations = await emitDeclarations(path.join(root, SOURCES))
   rmSync(into, { recursive: true, force: true })
-  await build({
+  write(path.join(into, 'client/index.js'), client)
+  for (const [name, text] of declarations) write(path.join(into, `${name}.d.ts`), text)
+  write(stampFile, stamp)
+}
+
+/** @param {string} root */
+async function bundleClient(root) {
+  const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [`${SOURCES}/client/index.ts`],
-    outfile: path.join(into, 'client/index.js'),
+    write: false,
     bundle: true,
     format: 'esm',
     platform: 'neutral',
     target: 'es2022',
   })
-  for (const [name, text] of declarations) write(path.join(into, `${name}.d.ts`), text)
-  write(stampFile, stamp)
+  return outputFiles.map(({ text }) => text).join('')
 }
 
-/** Loading TypeScript takes seconds, so unchanged sources are not built again. @param {string} root */
-function stampOf(root) {
+/**
+ * Loading TypeScript takes seconds, so unchanged sources are not built again. The stamp includes the client’s bundle, because the client
+ * imports modules from outside the SDK’s folder.
+ * @param {string} root @param {string} client
+ */
+function stampOf(root, client) {
   const sources = readdirSync(path.join(root, SOURCES), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'))
-  const hash = createHash('sha256')
+  const hash = createHash('sha256').update(client)
   for (const file of [...sources.map((source) => `${SOURCES}/${source}`), 'scripts/build/sdk.mjs', 'package-lock.json'])
     hash.update(readFileSync(path.join(root, file)))
   return hash.digest('hex')
