@@ -32,7 +32,7 @@ export function chooseSignInSite(request: Addressed, publicSite: string | undefi
   return publicSite === undefined || isLoopback ? requested : publicSite
 }
 
-/** Returns the site of `PHAT_PUBLIC_URL`. If the web app lacks that variable, the engine that started last provides it. */
+/** Returns the site of `PHAT_PUBLIC_URL`. If the web app lacks that variable, it uses the value that an engine has stored. */
 async function findPublicSite(): Promise<string | undefined> {
   const url = installation().settings.publicUrl ?? (await database().instance.findFirst({ select: { publicUrl: true } }))?.publicUrl
   return siteOf(url ?? '')

@@ -31,7 +31,9 @@ export async function checkInstallation(context: StartupContext): Promise<void> 
   }
   await store.saveRegistrars(vault.registrars().map(({ address }) => address))
   await store.saveSubstrateRelayerAccount(accountOfKey(publicKeyOf(signerOf(vault.relayerKey()))))
-  await store.savePublicUrl(settings.publicUrl ?? null)
+  // An engine without the variable must not unbind sign-ins while another engine, which may have it, is running.
+  const decidesPublicUrl = settings.publicUrl !== undefined || (await store.engines()) === 0
+  if (decidesPublicUrl) await store.savePublicUrl(settings.publicUrl ?? null)
   const home = chains.get(settings.homeChain)
   if (home) await checkChain(context, home)
   await dropMismatchedChains(context)

@@ -157,6 +157,8 @@ async function startLoops(
       { request: (request) => chainHttp.request(request) },
       settings.temporal && temporalQueueOf(settings.temporal, vault.instance, log),
     )
+    // This engine counts as running only now, so one that started at the same time without the variable may have erased the URL.
+    if (settings.publicUrl) await store.savePublicUrl(settings.publicUrl)
     const setChains = async (known: KnownChains) => {
       // Members verify a run’s targets, so they must know a new chain before the coordinator uses it.
       await workers.configureAll('setChains', memberSettings(settings, known, shared))
