@@ -416,7 +416,7 @@ test.each([
 test('an engine outage is one incident and counts as downtime, but a clock step, a wrong clock or a pause is none', async () => {
   let monotonicMs = 0
   const engine = (offsetMs = 0) =>
-    createHeartbeat({ store, clock: { ...systemClock, nowMs: () => Date.now() + offsetMs, monotonicMs: () => monotonicMs } })
+    createHeartbeat({ store, log: deps.log, clock: { ...systemClock, nowMs: () => Date.now() + offsetMs, monotonicMs: () => monotonicMs } })
   /** Makes the stored heartbeat older, and returns the outages after the engines’ next heartbeats. */
   async function outagesAfter(gapMs: number, ...engines: (() => Promise<void>)[]) {
     await client.query('delete from incident; delete from uptime_day')

@@ -1,4 +1,5 @@
 import { ENGINE_HEARTBEAT_MS, MIN_ENGINE_OUTAGE_MS } from '../../protocol/health/engine-outage'
+import { describeFailover } from '../../protocol/health/failover'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
 import { isDegraded } from '../../protocol/health/shown-health'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
@@ -21,11 +22,14 @@ async function sampleUptime(deps: HealthDeps): Promise<void> {
 }
 
 /** Returns a function that stores this engine’s heartbeat. The monotonic clock tells an outage from a step of the system clock. */
-export function createHeartbeat({ store, clock }: Pick<RuntimeDeps, 'store' | 'clock'>): () => Promise<void> {
+export function createHeartbeat({ store, clock, log }: Pick<RuntimeDeps, 'store' | 'clock' | 'log'>): () => Promise<void> {
   let lastMs = Number.NEGATIVE_INFINITY
   return async () => {
     const beganMs = clock.monotonicMs()
-    await store.recordHeartbeat(() => clock.monotonicMs() - lastMs <= MIN_ENGINE_OUTAGE_MS)
+    await store.recordHeartbeat(
+      () => clock.monotonicMs() - lastMs <= MIN_ENGINE_OUTAGE_MS,
+      (failover) => log(`${describeFailover(failover)} Review it on the Admin page, or run “phat failovers”.`),
+    )
     lastMs = Math.max(lastMs, beganMs)
   }
 }

@@ -1,5 +1,6 @@
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '../../../protocol/health/engine-outage'
+import type { Failover } from '../../../protocol/health/failover'
 import { type Database, Prisma, type Transaction } from '../client'
 import { compareTimeline } from '../safeguards/failovers'
 import { pruneIncidents } from './record-incidents'
@@ -40,8 +41,9 @@ export const uptimeStatements = (db: Transaction, samples: Samples, nowMs: numbe
 const NOW_MS = Prisma.sql`(extract(epoch from clock_timestamp()) * 1000)::bigint`
 
 /** Implements `HealthStore.recordHeartbeat`. Without an outage or a failover, it is two statements. */
-export async function recordHeartbeat(db: Database, wasRunning: () => boolean): Promise<void> {
-  await compareTimeline(db)
+export async function recordHeartbeat(db: Database, wasRunning: () => boolean, onFailover?: (failover: Failover) => void): Promise<void> {
+  const failover = await compareTimeline(db)
+  if (failover) onFailover?.(failover)
   const stored = await db.$executeRaw`insert into engine_heartbeat as kept (id, seen_ms) values (1, ${NOW_MS})
     on conflict (id) do update set seen_ms = excluded.seen_ms where kept.seen_ms >= excluded.seen_ms - ${MIN_ENGINE_OUTAGE_MS}::bigint`
   if (stored > 0) return

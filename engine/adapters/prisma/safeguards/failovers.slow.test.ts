@@ -4,6 +4,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { startPostgres } from '../../../host/supervisor/postgres/start-postgres'
+import { createHeartbeat } from '../../../runtime/health/sample-uptime'
+import { systemClock } from '../../clock/system-clock'
 import { applyMigrations } from '../schema/migrate'
 import { createStore } from '../store'
 import { createTestDatabase } from '../test-database'
@@ -27,7 +29,8 @@ const addAct = (nonce: number) =>
 function openStore(url: string) {
   const store = createStore(url, { connections: 2 })
   onTestFinished(store.close)
-  return { ...store, beat: () => store.recordHeartbeat(() => false) }
+  const logged: string[] = []
+  return { ...store, logged, beat: createHeartbeat({ store, clock: systemClock, log: (line) => logged.push(line) }) }
 }
 
 beforeAll(async () => {
@@ -63,6 +66,7 @@ test('a promotion is recorded once by several engines, from the last heartbeat o
   expect(failovers).toEqual([{ intactUntilMs: seenMs, noticedMs: expect.any(Number) }])
   expect(failovers[0].noticedMs).toBeGreaterThanOrEqual(seenMs + HOUR_MS)
   expect(await first.lastRestore()).toBeNull()
+  expect([...first.logged, ...second.logged]).toEqual([expect.stringContaining('The database failed over between')])
 
   await first.dismissFailovers(failovers[0].noticedMs)
   await second.beat()

@@ -18,26 +18,27 @@ const CHANGE_SQL = `select timeline as stored, current,
   from instance, current_timeline() as current where current is not null and timeline is distinct from current`
 
 /**
- * Stores the server’s timeline. If the server was promoted since the last call, it also records a failover and skips the nonces that may be
- * lost. It must run before a heartbeat is stored, because the previous heartbeat shows how far the standby had come.
+ * Stores the server’s timeline. If the server was promoted since the last call, it also skips the nonces that may be lost, and records and
+ * returns a failover. It must run before a heartbeat is stored, because the previous one shows how far the standby had come.
  */
-export async function compareTimeline(db: Database): Promise<void> {
-  if ((await queryOf(db)(CHANGE_SQL)).length === 0) return
-  await db.$transaction(async (tx) => {
+export async function compareTimeline(db: Database): Promise<Failover | null> {
+  if ((await queryOf(db)(CHANGE_SQL)).length === 0) return null
+  return db.$transaction(async (tx) => {
     const query = queryOf(tx)
     // Of several engines, only the first to get the lock finds the change.
     const [change] = changesSchema.parse(await query(`${CHANGE_SQL} for update of instance`))
-    if (!change) return
+    if (!change) return null
     const { stored, current, ...failover } = change
     await query('update instance set timeline = $1::jsonb', [JSON.stringify(current)])
     // Another system identifier means that the data was copied to an unrelated server, whose timeline says nothing about it.
     const isPromoted = stored !== null && stored.system === current.system
-    if (!isPromoted) return
+    if (!isPromoted) return null
     const firstNonce = await skipLostNonces(query, { backupMs: failover.intactUntilMs, restoredMs: failover.noticedMs })
     await query('update instance set failovers = failovers || $1::jsonb, failover_nonce = $2::int', [
       JSON.stringify([failover]),
       firstNonce,
     ])
+    return failover
   })
 }
 

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { type DeploymentTerms, deploymentTermsSchema } from '../../../protocol/deploy/act'
 import type { ActivityFacts, Outstanding } from '../../../protocol/health/facts'
 import type { Streak } from '../../../protocol/health/failing-feeds'
+import type { Failover } from '../../../protocol/health/failover'
 import { type Problem, problemSchema } from '../../../protocol/health/findings/finding'
 import type { IdleRun } from '../../../protocol/health/idle-writes'
 import { MAX_COUNTED, MESSAGES_LOST } from '../../../protocol/health/open-items'
@@ -78,9 +79,9 @@ export interface HealthStore {
   /**
    * Records that an engine runs. After an outage, it gives every running deployment an incident and the downtime. If `wasRunning` says that
    * the caller has just stored a heartbeat, a long gap means that the clock was set forward, and is no outage. It also records a failover
-   * if the database was promoted since the last heartbeat.
+   * if the database was promoted since the last heartbeat. Of several engines, only the one that records it calls `onFailover`.
    */
-  recordHeartbeat(wasRunning: () => boolean): Promise<void>
+  recordHeartbeat(wasRunning: () => boolean, onFailover?: (failover: Failover) => void): Promise<void>
 }
 
 const time = z.coerce.number()
@@ -281,6 +282,6 @@ export function createHealthStore(db: Database): HealthStore {
     async recordUptime(samples, nowMs, maxGapMs) {
       await db.$transaction(uptimeStatements(db, samples, nowMs, maxGapMs))
     },
-    recordHeartbeat: (wasRunning) => recordHeartbeat(db, wasRunning),
+    recordHeartbeat: (wasRunning, onFailover) => recordHeartbeat(db, wasRunning, onFailover),
   }
 }
