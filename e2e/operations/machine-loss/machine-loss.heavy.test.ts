@@ -63,6 +63,7 @@ async function goLive(name: string) {
     /** The time at which the feed’s newest value was fetched. */
     fetchedMs: async () => Number(await chain.readContract({ address, abi: feedAbi, functionName: 'latestAnswer' })) / 1e5,
     paidOrders: async () => ascending((await chain.getLogs({ address: RECEIVER, fromBlock: 0n })).map(({ topics }) => Number(topics[0]))),
+    feedFindings: async () => (await api.getDeployment({ params: { id: feed.id } })).health.findings.map(({ cause }) => cause),
     orderRuns: async () => (await api.listRuns({ query: { deployment: orders.id, limit: 100 } })).runs,
   }
 }
@@ -73,7 +74,7 @@ test.for([
   ['standby', 'closed'],
   ['standby', 'silent'],
 ] as const)('the feed and the orders survive the machine of the %s, whose connections are %s', async ([role, loss], { annotate }) => {
-  const { machines, sender, fetchedMs, paidOrders, orderRuns } = await goLive(`${role}-${loss}`)
+  const { machines, sender, fetchedMs, paidOrders, feedFindings, orderRuns } = await goLive(`${role}-${loss}`)
   await expect.poll(fetchedMs, PATIENT).toBeGreaterThan(0)
   await expect.poll(async () => (await paidOrders()).length, PATIENT).toBeGreaterThan(1)
 
@@ -98,4 +99,5 @@ test.for([
   await expect.poll(async () => (await orderRuns()).filter(({ endedMs }) => endedMs === null), PATIENT).toEqual([])
   await expect.poll(fetchedMs, PATIENT).toBeGreaterThan(Date.now())
   expect(await paidOrders()).toEqual(allOrders)
+  expect((await feedFindings()).includes('database_failover')).toBe(role === 'primary')
 })

@@ -22,4 +22,4 @@ export const PRUNE_TIMEOUT_MS = 10 * 60_000
 export const MIGRATION_TIMEOUT_MS = 12 * 3_600_000
 
 /** How long a backup or restore may go without transferring data. It may wait for a migration, or validate a large table's keys. */
-export const BACKUP_TIMEOUT_MS = MIGRATION_TIMEOUT_MS
+export const BACKUP_TIMEOUT_MS = 12 * 3_600_000
