@@ -17,14 +17,18 @@ type Context = AccountContext<SafeCallsConfig>
 const CHAINS_WITHOUT_SAFE = ['eip155:420420419', 'eip155:420420417']
 
 /**
- * The templates’ placeholders. Their job names are refused with a real Safe, because two copies of a template would share their paid ids.
- * Their recipients are refused with a real Safe or chain, because nobody has the keys.
+ * The templates’ placeholders. Two copies of a template with its job name would share their paid ids, and nobody has the recipients’ keys.
+ * Only `job` is an error, because the other values compiled in earlier releases.
  */
 const SAMPLE = {
   safe: `0x${'5afe'.padStart(40, '0')}`,
-  jobs: ['Sample payouts', 'Sample operator fees'],
+  job: 'Sample payouts',
+  operatorsJob: 'Sample operator fees',
   recipient: /^0x0{32}5afe000[1-4]$/i,
 }
+
+const SAMPLE_JOB_MESSAGE =
+  'This is the template’s job name. Enter one of your own. To continue an earlier job of this Safe, enter its exact name.'
 
 /** The actions that replace the two functions which the module meters. */
 const TOKEN_ACTIONS: Record<string, string> = { '0xa9059cbb': 'Send tokens', '0x095ea7b3': 'Approve tokens' }
@@ -51,12 +55,10 @@ function checkAccount({ config, inputs }: Context): ConfigIssue[] {
   if (safe === '' || safe === zeroAddress) report('setting_missing', 'safe', 'Enter the address of your Safe.')
   if (job.trim() === '')
     report('setting_missing', 'job', 'Enter a name for this job. To continue an earlier job of this Safe, enter its exact name.')
-  if (SAMPLE.jobs.includes(job.trim()) && safe.toLowerCase() !== SAMPLE.safe)
-    report(
-      'setting_missing',
-      'job',
-      'This is the template’s job name. Enter one of your own. To continue an earlier job of this Safe, enter its exact name.',
-    )
+  const isRealSafe = safe.toLowerCase() !== SAMPLE.safe
+  if (isRealSafe && job.trim() === SAMPLE.job) report('setting_missing', 'job', SAMPLE_JOB_MESSAGE)
+  if (isRealSafe && job.trim() === SAMPLE.operatorsJob)
+    issues.push({ severity: 'warning', code: 'sample_kept', path: 'job', message: SAMPLE_JOB_MESSAGE })
   if (forEach && idField.trim() === '')
     report('setting_missing', 'idField', 'Enter the field that identifies an item. If the items are plain values, enter “item”.')
   const list = inputs[LIST_PORT]
@@ -94,7 +96,9 @@ function checkCall(index: number, context: Context): ConfigIssue[] {
   const { action, contract, decimals, signature, to = '' } = settings
   const isSampleSafe = chain === LOCAL_CHAIN && safe.toLowerCase() === SAMPLE.safe
   if (action !== 'function' && SAMPLE.recipient.test(to.trim()) && !isSampleSafe)
-    report('setting_missing', 'to', 'This is the template’s sample recipient, and a payment to it would be lost. Enter a real address.')
+    report('sample_kept', 'to', 'This is the template’s sample recipient, and a payment to it would be lost. Enter a real address.', {
+      severity: 'warning',
+    })
   const what = action === 'function' ? 'contract' : 'token'
   if (action !== 'pay') {
     if (contract === '') report('setting_missing', 'contract', `Enter the address of the ${what}.`)

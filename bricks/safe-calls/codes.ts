@@ -53,6 +53,11 @@ export const codes: Record<string, CodeEntry> = {
       'A rule fixes an argument as a whole or not at all, and an allowance covers an asset, not a call. A dishonest quorum could use the difference.',
     remedy: 'Make the whole argument fixed, or move the call to another brick with its own job name. Keep the Safe’s balance small.',
   },
+  sample_kept: {
+    title: 'A template’s sample is used with a real Safe',
+    cause: 'Nobody has the keys of a sample recipient, so a payment to it is lost. Two jobs with the sample’s name share their paid ids.',
+    remedy: 'Enter the real recipients, and a job name of your own.',
+  },
   job_repeated: {
     title: 'Two bricks share a job',
     cause: 'A Safe grants one set of rules to each job, so two bricks with the same chain, Safe and job name would replace each other’s.',

@@ -37,9 +37,9 @@ describe('the form of pay-operators', () => {
     ['a real Safe', own, 'calls.0.to'],
     ['one forgotten operator', { ...own, ...threeOperators, chain: 'eip155:8453' }, 'calls.3.to'],
     ['the sample’s job name', { safe: own.safe, ...operators }, 'job'],
-  ])('refuses a placeholder with %s', async (_, values, path) => {
-    const refusal = await runnableOf('pay-operators', values).catch((error) => JSON.parse(error.message))
-    expect(refusal).toContainEqual(expect.objectContaining({ severity: 'error', code: 'setting_missing', path }))
+  ])('warns of a placeholder with %s, and still compiles', async (_, values, path) => {
+    const { diagnostics } = await runnableOf('pay-operators', values)
+    expect(diagnostics).toContainEqual(expect.objectContaining({ severity: 'warning', code: 'sample_kept', path }))
   })
 
   it('gives each operator the fee on a real chain', async () => {

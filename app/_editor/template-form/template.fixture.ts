@@ -21,5 +21,5 @@ export async function runnableOf(slug: string, values: ParameterValues = {}, isP
   const catalogue = await loadCatalogue(template)
   const { runnable, titles, diagnostics } = checkForm(filled.graph, template, catalogue, isPublished)
   if (!runnable) throw new Error(JSON.stringify(diagnostics))
-  return { ...runnable, graph: filled.graph, titles, catalogue }
+  return { ...runnable, graph: filled.graph, titles, catalogue, diagnostics }
 }
