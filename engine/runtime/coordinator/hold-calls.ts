@@ -1,3 +1,4 @@
+import { sightingSchema } from '../../../bricks/kit'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { triggerItem } from '../../protocol/record/lost-work'
@@ -7,6 +8,7 @@ import { findCallHolds, matchCalls } from '../fence/check-calls'
 import { advanceRun } from '../runs/advance'
 import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
+import { withRestoreWarning } from '../runs/open-items'
 import { policyOfRun, ruleOf } from '../runs/policy'
 import type { SlotResult } from '../runs/results/slot-results'
 import { statesOf } from '../runs/state'
@@ -15,8 +17,12 @@ import { completeStateProof, nullIfFault } from './adopt-delivery'
 const RESUBMIT_REMEDY = 'This run is not repeated, even if you resume calls. If its work is still missing, have it submitted as new work.'
 const RETRY_REMEDY = 'If its work is still missing, resume calls, and retry the event.'
 
-const itemOfHeldRun = (run: PreparedRun['run'], why: { code: string; reason: string }) =>
-  isEventRun(run) ? { ...triggerItem({ ...why, remedy: RETRY_REMEDY }), canRetry: true } : triggerItem({ ...why, remedy: RESUBMIT_REMEDY })
+function itemOfHeldRun(deps: RuntimeDeps, run: PreparedRun['run'], why: { code: string; reason: string }) {
+  if (!isEventRun(run)) return triggerItem({ ...why, remedy: RESUBMIT_REMEDY })
+  // The fence keeps a retry from repeating a call of the original installation, but not from repeating its messages.
+  const remedy = withRestoreWarning(deps, sightingSchema.parse(run.input).block, RETRY_REMEDY)
+  return { ...triggerItem({ ...why, remedy }), canRetry: true }
+}
 
 /**
  * Cancels a run whose reports are all held, and returns whether it did. That happens before any report is signed, because anyone could deliver
@@ -33,7 +39,7 @@ export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outc
   const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
   // The next scheduled run or block replaces this one.
   const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && {
-    openItems: [isRepeat ? triggerItem(why) : itemOfHeldRun(run, why)],
+    openItems: [isRepeat ? triggerItem(why) : itemOfHeldRun(deps, run, why)],
   }
   const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
   if (isEnded && isRepeat && attestations)
