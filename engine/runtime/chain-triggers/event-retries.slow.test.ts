@@ -343,6 +343,33 @@ test('events that expired in the queue, or after their agreement, while the engi
   expect(await orders.written()).toEqual([7, 7])
 })
 
+test('an event whose run an admin’s pause has cancelled after its agreement is retried', SLOW, async () => {
+  const orders = await startEvent(operators, UP)
+  let paused: Promise<unknown> | undefined
+  function attest() {
+    paused ??= at.installation.engine.applyAdminOrder(orders.id, { action: 'pause', reason: 'Maintenance.' })
+    return paused.then(() => [])
+  }
+  const deps = { ...at.deps, nodes: { ...at.deps.nodes, attest } }
+  expect(await settleRun({ ...at, deps }, orders.first)).toMatchObject({ status: 'cancelled' })
+  await at.installation.engine.applyAdminOrder(orders.id, { action: 'resume', catchUp: true })
+  expect(await orders.items()).toMatchObject([{ run_id: orders.first, can_retry: true }])
+  await settleRun(at, await orders.retry(orders.first))
+  expect([await orders.next(), await orders.written(), await orders.items()]).toEqual([undefined, [7], []])
+})
+
+test('an event whose observations never arrived is observed again by its retry', SLOW, async () => {
+  const orders = await startEvent(operators, UP)
+  async function observeUnheard(task) {
+    await at.deps.nodes.observe(task)
+    throw new Error('The connection was reset.')
+  }
+  const deps = { ...at.deps, nodes: { ...at.deps.nodes, observe: observeUnheard } }
+  expect(await settleRun({ ...at, deps }, orders.first)).toMatchObject({ status: 'refused' })
+  await settleRun(at, await orders.retry(orders.first))
+  expect([await orders.written(), await orders.items()]).toEqual([[7], []])
+})
+
 test('an event that some nodes are known to have signed offers no retry', SLOW, async () => {
   const orders = await startEvent(operators, UP)
   await settleWithFewSignatures(orders.first, { signing: 2, heard: 2 })
