@@ -31,6 +31,16 @@ const MAX_SPENDERS = 10
 const NODE_WAIT_MS = 3_000
 const NO_ADDRESS = '0x'
 
+/** Whether a public chain has no budget for all deployments. A budget of one owner or deployment leaves the others without a limit. */
+export const needsSharedBudget = (budgets: readonly GasBudget[], chain: string, isLocal = false): boolean =>
+  !isLocal && !budgets.some((budget) => budget.chain === chain && budget.subject === '')
+
+/** Proposes a daily budget. Today’s spending includes the chain’s setup, which would otherwise use the budget up before the first run. */
+export function proposeSharedBudget(funds: RelayerFunds | null, spentWei: bigint): bigint | undefined {
+  if (!funds?.updateFee) return undefined
+  return proposeBudget(funds.updateFee, largestOf([funds.perDay, funds.peak, spentWei]))
+}
+
 export function budgetCases(deps: Pick<CaseDeps, 'store' | 'clock' | 'catalogue' | 'chains' | 'substrateChains'>): BudgetCases {
   const { store, clock } = deps
   const findChain = (id: string) => deps.chains.get(id) ?? deps.substrateChains.get(id)
@@ -51,11 +61,8 @@ export function budgetCases(deps: Pick<CaseDeps, 'store' | 'clock' | 'catalogue'
         store.spendersOn(day, chain, MAX_SPENDERS),
       ])
       const own = budgets.filter((budget) => budget.chain === chain)
-      // A budget of one owner or deployment leaves the others without a limit.
-      const funds = own.every(({ subject }) => subject !== '') && !findChain(chain)?.settings.local ? await viewFunds(chain) : null
-      // Today’s total includes the chain’s setup, which would otherwise use the budget up before the first run.
-      const proposedWei = funds?.updateFee ? proposeBudget(funds.updateFee, largestOf([funds.perDay, funds.peak, all])) : undefined
-      return { budgets: own, spentWei: all, spenders, proposedWei }
+      const funds = needsSharedBudget(budgets, chain, findChain(chain)?.settings.local) ? await viewFunds(chain) : null
+      return { budgets: own, spentWei: all, spenders, proposedWei: proposeSharedBudget(funds, all) }
     },
     saveBudget: (budget) => store.saveGasBudget(budget, clock.nowMs()),
     deleteBudget: (budget) => store.deleteGasBudget(budget),

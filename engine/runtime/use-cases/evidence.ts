@@ -8,13 +8,14 @@ import { isRereading } from '../../protocol/attest/rereading'
 import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
 import { quorumOf } from '../../protocol/committee/committee'
-import type { DeploymentTerms } from '../../protocol/deploy/act'
+import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { declaresUnpaid, hasValues } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import { hasLedgerSignature, hasPersonalSignature } from '../../protocol/deploy/approvers/signature-features'
 import { evidenceNeedsOf } from '../../protocol/deploy/features'
 import { committeePolicyOf, operatorsOf, termsNonceOf } from '../../protocol/deploy/terms'
 import { paysPayday } from '../../protocol/paydays/late-run'
+import type { RunEvent } from '../../protocol/record/events'
 import {
   ALREADY_ANSWERED,
   ALREADY_PAID,
@@ -33,6 +34,7 @@ import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { joinRuntimes } from '../../protocol/record/runtimes'
 import { runEndSchema } from '../../protocol/record/statuses'
 import { epochOf } from '../../protocol/schedule/due'
+import type { BundleContent } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { loadState } from '../runs/state'
 import { drawForEpoch } from '../signer-sets/draw'
@@ -69,13 +71,13 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const { act } = versionRecord.signedAct
   if (!('terms' in act)) throw new Error(`Version ${versionRecord.n} of ${deployment.id} was made by an act without terms.`)
   const operators = operatorsOf(act.terms)
-  const [drawn, observations, agreement, attestations, settlements, skipped, state] = await Promise.all([
+  const [drawn, observations, agreement, attestations, settlements, events, state] = await Promise.all([
     operators ? null : drawnCommittee(deps, run, prepared, act.terms),
     store.recordings(id),
     store.agreement(id),
     store.attestations(id),
     store.settlements(id),
-    skippedSettlements(deps, id),
+    store.events(id, 0),
     loadState(store, deployment.id, prepared),
   ])
   // Details that were pruned or deleted in the meantime must not be taken for complete ones.
@@ -110,8 +112,9 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const { founders, instance = act.instance } = deployment
   const keys = keysOfVersion(deployment.keyChanges, versionRecord.signedAct)
   const isFormat1 = drawn?.draw === undefined && observations.every(({ body }) => body.bundle === undefined)
+  const firstGenerationFormat = isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2'
   const parts = {
-    format: founders ? 'phat.evidence/3' : isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2',
+    format: founders ? 'phat.evidence/3' : firstGenerationFormat,
     bundle: { id: bundle.id, text: bundle.text },
     deployment: {
       id: deployment.id,
@@ -132,8 +135,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       act: run.act,
       end: end.success ? end.data : null,
       reason,
-      ...(agreement?.dueRows && { dueRows: agreement.dueRows }),
-      ...(prepared.releases && { releases: prepared.releases }),
+      ...replayInputsOf(prepared, agreement),
     },
     committee: operators ? { kind: 'operators', members: operators } : { ...drawn, ...(founders ? { kind: 'drawn' } : {}) },
     targets: prepared.targets,
@@ -157,12 +159,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       digest,
     })),
     attestations: attestations.map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
-    settlements: [
-      ...skipped,
-      ...settlements.filter(
-        ({ slot }) => !skipped.some((one) => one.slot === slot && (one.status === 'final' || isSlotTaken({ code: one.status }))),
-      ),
-    ].map(({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
+    settlements: joinSettlements(events, settlements).map(({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
       slot,
       chain,
       status,
@@ -177,28 +174,54 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
   const retriedTerms = isRetry(run) ? retryInputSchema.safeParse(input).data?.committee.signedAct : undefined
   const signedActs = [versionRecord.signedAct, keys.keyChanges ?? [], run.act ?? [], retriedTerms ?? []].flat()
-  const runFacts = {
-    hasLedgerSignature: await hasLedgerSignature(signedActs),
-    hasPersonalSignature: await hasPersonalSignature(signedActs),
-    ...prepared,
-    isRereading: isRereading(run),
-    isLatePayday: paysPayday(run.act?.act),
-    hasPayList: agreement?.dueRows !== undefined,
-    hasValues: hasValues(run.act?.act),
-    declaresUnpaid: declaresUnpaid(run.act?.act),
-    isEventRetry: retriesEvent(run.act?.act),
-  }
+  const runFacts = { ...prepared, ...(await runFactsOf(run, agreement, signedActs)) }
   const needs = evidenceNeedsOf([act.terms, ...earlierTerms], runFacts, bundle.content.plan.steps)
   const features = needs.features.length > 0 && { features: needs.features }
   const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
   const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
-  // A write without a report has a row only if it had unpaid work to report.
   const rows = bundle.content.settlements.some(({ outcomePort }) => outcomePort) ? await store.effects(id) : []
-  const awaited = awaitedWrites(bundleOfRun(bundle, run).content, [...parts.reports, ...rows.map(({ step }) => ({ node: step }))])
+  const awaited = awaitedWritesOfRun(bundleOfRun(bundle, run).content, parts.reports, rows)
   const unsigned = awaited.length > 0 && {
     unsigned: unsignedPartOf(awaited, bundle.content.plan.steps, { effects: await store.effects(id), events: await store.events(id, 0) }),
   }
   return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, ...unsigned, contentHash: `0x${'00'.repeat(32)}` })
+}
+
+type StoredAgreement = Awaited<ReturnType<CaseDeps['store']['agreement']>>
+
+/** Returns the facts that decide which features a verifier needs. `signedActs` are all acts in the file. */
+export async function runFactsOf(run: RunRecord, agreement: StoredAgreement, signedActs: readonly SignedAct[]) {
+  const act = run.act?.act
+  return {
+    hasLedgerSignature: await hasLedgerSignature(signedActs),
+    hasPersonalSignature: await hasPersonalSignature(signedActs),
+    isRereading: isRereading(run),
+    isLatePayday: paysPayday(act),
+    hasPayList: agreement?.dueRows !== undefined,
+    hasValues: hasValues(act),
+    declaresUnpaid: declaresUnpaid(act),
+    isEventRetry: retriesEvent(act),
+  }
+}
+
+/** Returns the inputs of a replay that only some runs have. */
+export const replayInputsOf = ({ releases }: Pick<Prepared, 'releases'>, agreement: StoredAgreement) => ({
+  ...(agreement?.dueRows && { dueRows: agreement.dueRows }),
+  ...(releases && { releases }),
+})
+
+/** Returns the writes whose results a run’s steps have awaited. A write without a report has a row only if it had unpaid work to report. */
+export const awaitedWritesOfRun = (
+  content: Pick<BundleContent, 'plan'>,
+  reports: readonly { node: string }[],
+  rows: readonly { step: string }[],
+): string[] => awaitedWrites(content, [...reports, ...rows.map(({ step }) => ({ node: step }))])
+
+/** Lists what became of a run’s reports. Its own transaction is left out if another one has delivered the report or taken its slot. */
+export function joinSettlements<Sent extends { slot: number }>(events: readonly RunEvent[], sent: readonly Sent[]) {
+  const skipped = skippedSettlements(events)
+  const replacing = skipped.filter(({ status }) => status === 'final' || isSlotTaken({ code: status }))
+  return [...skipped, ...sent.filter(({ slot }) => !replacing.some((one) => one.slot === slot))]
 }
 
 /** @throws {Fault} `run_unknown`, `details_cleared`. */
@@ -210,11 +233,10 @@ async function loadWholeRun({ store }: CaseDeps, id: Hex) {
 }
 
 /** Lists the reports that another transaction delivered, displaced or made unnecessary: a feed write before a restore, an answer or a payment. */
-async function skippedSettlements({ store }: CaseDeps, run: Hex) {
-  const events = await store.events(run, 0)
+function skippedSettlements(events: readonly RunEvent[]) {
   const skipped = foldSkippedReports(events).map(({ slot, chain, hash, isAnswered, isRelayed }) => {
-    const status = isRelayed ? 'final' : isAnswered ? ALREADY_ANSWERED : WRITTEN_BEFORE_RESTORE
-    return { slot, chain, status, txHash: hash || null }
+    const unneeded = isAnswered ? ALREADY_ANSWERED : WRITTEN_BEFORE_RESTORE
+    return { slot, chain, status: isRelayed ? 'final' : unneeded, txHash: hash || null }
   })
   const paid = foldBatchReviews(events).flatMap(({ slot, chain, status }) =>
     status === 'not_due' ? { slot, chain, status: ALREADY_PAID, txHash: null } : [],

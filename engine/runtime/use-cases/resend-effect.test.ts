@@ -1,30 +1,22 @@
-import { expect, test, vi } from 'vitest'
-import * as load from '../runs/load'
-import * as outcomes from '../runs/outcome'
-import * as uploads from '../runs/precedes-settlement'
-import * as results from '../runs/results/write-results'
-import * as superseded from '../runs/superseded-effect'
-import * as owned from './own-run'
-import { resendEffect } from './resend-effect'
+import { expect, test } from 'vitest'
+import { judgeResend } from './resend-effect'
+
+const REOPENED = { to: 'settling', reason: '', endedMs: null }
+const retrying = (waitsFor) => ({ holdsReports: false, reopening: { ...REOPENED, waitsFor, retryingSinceMs: 5 } })
 
 test.each([
-  ['message', 'effect_failed', 'effect_attempt'],
-  ['write', 'effect_failed', 'write_result'],
-  ['upload', 'upload_failed', undefined],
-])('a run that is reopened for its %s after %s waits for %s', async (step, code, waitsFor) => {
-  vi.spyOn(owned, 'loadOwnedRun').mockResolvedValue({ status: 'failed', endedMs: 0, clearedMs: null })
-  vi.spyOn(outcomes, 'agreementOf').mockResolvedValue({ nowMs: 0 })
-  vi.spyOn(load, 'loadVersion').mockResolvedValue({ terms: { validityMs: 10 } })
-  vi.spyOn(results, 'isWriteRow').mockReturnValue(step === 'write')
-  vi.spyOn(results, 'loadResultBefore').mockResolvedValue(undefined)
-  vi.spyOn(superseded, 'findSupersedingRun').mockResolvedValue(null)
-  vi.spyOn(uploads, 'stepsBeforeSettlement').mockReturnValue(['upload'])
-  const store = {
-    effects: async () => [{ step, status: 'failed' }],
-    events: async () => [{ type: 'run.ended', data: { code } }],
-    deployment: async () => ({}),
-    advance: vi.fn(async () => true),
-  }
-  expect(await resendEffect({ store, clock: { nowMs: () => 0 } }, '0x', '0x', step)).toBe('settling')
-  expect(store.advance.mock.lastCall[0].waitsFor).toBe(waitsFor)
+  ['message', 'failed', 'effect_failed', retrying('effect_attempt')],
+  ['write', 'failed', 'effect_failed', retrying('write_result')],
+  ['upload', 'failed', 'effect_failed', retrying('effect_attempt')],
+  ['upload', 'failed', 'upload_failed', { holdsReports: true, reopening: REOPENED }],
+  ['message', 'failed', 'upload_failed', { holdsReports: false }],
+  ['message', 'failed', 'delivery_reverted', { holdsReports: false }],
+  ['message', 'settled', undefined, retrying('effect_attempt')],
+  ['message', 'skipped', undefined, retrying('effect_attempt')],
+])('whether its %s reopens a run that has ended as %s with the code %s', (role, status, code, verdict) => {
+  expect(judgeResend({ status, endedMs: 0 }, code, role, 5)).toEqual(verdict)
+})
+
+test('a run that is in progress keeps its status', () => {
+  expect(judgeResend({ status: 'settling', endedMs: null }, 'upload_failed', 'upload', 5)).toEqual({ holdsReports: false })
 })

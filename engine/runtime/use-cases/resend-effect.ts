@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { RunStatus } from '../../interfaces'
+import type { RunChange, RunRecord, RunStatus } from '../../interfaces'
 import { MAX_EFFECT_AGE_MS } from '../../protocol/record/effect-limits'
 import { stoppedByAdmin } from '../runs/admin-stop'
-import { loadVersion } from '../runs/load'
+import { type LoadedVersion, loadVersion } from '../runs/load'
 import { agreementOf } from '../runs/outcome'
 import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { isWriteRow, loadResultBefore } from '../runs/results/write-results'
@@ -41,29 +41,59 @@ export async function resendEffect(
     throw new Fault('effect_superseded', `Run ${newer} writes newer data to the same location, and this run would overwrite it.`, {
       remedy: 'Check the result of the newer run.',
     })
-  // A run that failed on a chain keeps that result, whatever becomes of its messages.
   const endCode = events.findLast((event) => event.type === 'run.ended')?.data.code
-  // Reports that were held back for an upload are sent after it, so the run is active again instead of only retrying.
-  const holdsReports =
-    run.endedMs !== null && endCode === 'upload_failed' && stepsBeforeSettlement(deps.catalogue, version.bundle).includes(step)
+  const { holdsReports, reopening } = judgeResend(run, endCode, roleOfStep(deps, version, step), atMs)
   if (holdsReports && atMs > observedMs + version.terms.validityMs)
     throw new Fault('settlement_expired', 'The run’s reports have expired, so they can no longer follow the upload.', {
       remedy: 'Start a new run of the deployment, which signs fresh reports.',
     })
-  const reopens =
-    run.endedMs !== null && (holdsReports || endCode === 'effect_failed' || run.status === 'settled' || run.status === 'skipped')
-  const waitsFor = isWriteRow(version.bundle, { step }) ? 'write_result' : 'effect_attempt'
   const isChanged = await store.advance({
     run: id,
     from: [run.status],
     atMs,
     wakeMs: atMs,
     resendEffect: step,
-    ...(reopens ? { to: 'settling', reason: '', endedMs: null, ...(holdsReports ? {} : { waitsFor, retryingSinceMs: atMs }) } : {}),
-    events: [{ type: 'effect.resent', data: { node: step } }, ...(reopens ? [{ type: 'run.reopened' as const, data: { slots: [] } }] : [])],
+    ...reopening,
+    events: [
+      { type: 'effect.resent', data: { node: step } },
+      ...(reopening ? [{ type: 'run.reopened' as const, data: { slots: [] } }] : []),
+    ],
   })
   if (!isChanged) throw nothingToResend()
-  return reopens ? 'settling' : run.status
+  return reopening ? 'settling' : run.status
+}
+
+/** What a step with an effect row is: a write whose result is awaited, an upload that reports wait for, or any other effect. */
+type StepRole = 'write' | 'upload' | 'message'
+
+function roleOfStep({ catalogue }: Pick<CaseDeps, 'catalogue'>, { bundle }: LoadedVersion, step: string): StepRole {
+  if (isWriteRow(bundle, { step })) return 'write'
+  return stepsBeforeSettlement(catalogue, bundle).includes(step) ? 'upload' : 'message'
+}
+
+interface ResendVerdict {
+  /** Whether the run’s reports were held back for this step, and are sent after it. */
+  holdsReports: boolean
+  /** The change that reopens the run, unless it keeps its status. */
+  reopening?: Pick<RunChange, 'to' | 'reason' | 'endedMs' | 'waitsFor' | 'retryingSinceMs'>
+}
+
+/** Decides what becomes of a run when one of its steps is sent again. */
+export function judgeResend(
+  { status, endedMs }: Pick<RunRecord, 'status' | 'endedMs'>,
+  endCode: string | undefined,
+  role: StepRole,
+  atMs: number,
+): ResendVerdict {
+  if (endedMs === null) return { holdsReports: false }
+  const reopening = { to: 'settling', reason: '', endedMs: null } as const
+  // Reports that were held back for an upload are sent after it, so the run is active again instead of only retrying.
+  if (endCode === 'upload_failed' && role === 'upload') return { holdsReports: true, reopening }
+  // A run that failed on a chain keeps that result, whatever becomes of its messages.
+  const reopens = endCode === 'effect_failed' || status === 'settled' || status === 'skipped'
+  if (!reopens) return { holdsReports: false }
+  const waitsFor = role === 'write' ? 'write_result' : 'effect_attempt'
+  return { holdsReports: false, reopening: { ...reopening, waitsFor, retryingSinceMs: atMs } }
 }
 
 const nothingToResend = () =>

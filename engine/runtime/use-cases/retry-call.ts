@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { DeploymentRecord, RunRecord } from '../../interfaces'
+import type { DeploymentRecord, NewRun, RunRecord } from '../../interfaces'
+import type { Attestation } from '../../protocol/attest/attestation'
 import { explainUntrustedSigners, signersOfReport } from '../../protocol/attest/check-retry'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { isRereading } from '../../protocol/attest/rereading'
@@ -12,13 +13,14 @@ import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import { paysPayday } from '../../protocol/paydays/late-run'
+import type { RunEvent } from '../../protocol/record/events'
 import { foldFailedDeliveries, isSlotTaken } from '../../protocol/record/failed-deliveries'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { recoveredRetryInput } from '../recovery/calls/recovered-retry'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
 import { isLost } from '../runs/lost-call'
-import { newRun } from '../runs/new-run'
+import { newRun, type RunStart } from '../runs/new-run'
 import { availableSupport, hasQuorumWith } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
 import { policyOfVersion } from '../runs/policy'
@@ -52,15 +54,24 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const start = { deployment: id, version, ...planned, dueMs: atMs, atMs }
   const rereads = isRereading({ ...planned, act: signed })
   // A late run and a rereading follow the rules of the scheduled run that they replace.
-  const order =
-    paysPayday(act) || rereads ? { exclusive: (await versionStart(deps, id, version)).exclusive } : ({ queue: 'ordered' } as const)
-  const run = { ...newRun({ ...start, ...order }), act: signed, ...(!rereads && { retries: { run: act.run, slot: act.slot } }) }
+  const scheduled = paysPayday(act) || rereads ? await versionStart(deps, id, version) : null
+  const run = { ...retryRunOf(start, scheduled), act: signed, ...(!rereads && { retries: { run: act.run, slot: act.slot } }) }
   const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'stale') return retryCall(deps, signed, act)
   if (rereads) throw runUnderWay()
-  throw (await store.itemState(act.run, act.slot))?.closedAs === null && 'exclusive' in order ? runUnderWay() : notOpen()
+  throw explainUnstartedRetry(act, await store.itemState(act.run, act.slot))
+}
+
+/** Builds a retry’s run. It joins the ordered queue, unless it follows the rules of a `scheduled` run. */
+export const retryRunOf = (start: RunStart, scheduled: { exclusive: boolean } | null): NewRun =>
+  scheduled ? newRun({ ...start, exclusive: scheduled.exclusive }) : newRun({ ...start, queue: 'ordered' })
+
+/** Explains why the store did not start a retry. A queued run never waits for another, so its item must have closed. */
+export function explainUnstartedRetry(act: RetryAct, item: { closedAs: string | null } | null): Fault {
+  const isOpenPayday = paysPayday(act) && item?.closedAs === null
+  return isOpenPayday ? runUnderWay() : notOpen()
 }
 
 /** Checks that an item could be retried at `atMs`, and returns the key and the input of the run that would do so. */
@@ -78,26 +89,33 @@ export async function planRetry(
   if (choice.kind === 'refused') throw refused(choice.reason, choice.remedy)
   if (choice.kind === 'read_again') return planRereading(deps, await loadVersion(deps, id, version), act, atMs)
   const { old, input } = await loadRetry(deps, act)
-  await checkVersion(deps, await loadVersion(deps, id, version), old, input)
+  const newest = await loadVersion(deps, id, version)
+  await checkVersion(deps, newest, old, input)
   const conflict = await findRetryConflict(deps, version, input)
   if (conflict)
     throw refused(conflict.reason, conflict.remedy ?? 'Look at the deployment’s later runs, and try again if the item stays open.')
   const reader = targetReaderOf(deps, input.chain)
   if (!reader) throw unknownChainFault(input.chain)
-  const failure = foldFailedDeliveries(await deps.store.events(act.run, 0)).find(({ slot }) => slot === act.slot)
-  if (!(await isLost(reader, input, { unpaid: act.unpaid === true, isSlotTaken: isSlotTaken(failure) }))) {
+  if (!(await isLost(reader, input, slotFactsOf(act, await deps.store.events(act.run, 0))))) {
     // The wake-up makes the engine record the delivery, which closes the item.
     const atMs = deps.clock.nowMs()
     if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
-  if (act.unpaid) await checkUnpaidSupport(deps, await loadVersion(deps, id, version))
+  await checkUnpaidSupport(deps, newest, act)
   await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
 }
 
-async function checkUnpaidSupport(deps: ActDeps, { terms }: LoadedVersion): Promise<void> {
-  if (!(await hasQuorumWith(deps, terms, UNPAID_CALLS.name)))
+/** Returns what the owner and the run’s events say about a call’s slot, which decides how the chain is asked about the call. */
+export function slotFactsOf(act: RetryAct, events: readonly RunEvent[]): { unpaid: boolean; isSlotTaken: boolean } {
+  const failure = foldFailedDeliveries(events).find(({ slot }) => slot === act.slot)
+  return { unpaid: act.unpaid === true, isSlotTaken: isSlotTaken(failure) }
+}
+
+/** Refuses a call that is declared unpaid if too few nodes can sign it. @throws {Fault} `retry_refused`. */
+export async function checkUnpaidSupport(deps: ActDeps, { terms }: LoadedVersion, { unpaid }: RetryAct): Promise<void> {
+  if (unpaid && !(await hasQuorumWith(deps, terms, UNPAID_CALLS.name)))
     throw refused('Too few of the operators’ nodes can sign a call that is declared unpaid.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
@@ -138,10 +156,16 @@ async function retryInputOf(deps: ActDeps, old: PreparedRun, slot: number): Prom
   const found = reports.find((report) => report.slot === slot)
   if (!found) throw notOpen()
   const { chain, anchor, payload, report, digest } = found
-  const signatures = attestations.flatMap((one) => (one.digest === digest ? one.signature : []))
-  if (signatures.length < prepared.committee.q) throw refused('Too few members have signed the call.', BY_HAND)
+  const signatures = requireSignatures(attestations, digest, prepared.committee.q)
   const committee = { signedAct: old.version.signedAct, epoch, randomness: prepared.randomness, epochBlock: prepared.epochBlock, draw }
   return { chain, anchor, payload, report: withDecimalStrings(report), signatures, committee }
+}
+
+/** Returns the signatures of one report. @throws {Fault} `retry_refused` if they are fewer than a quorum. */
+export function requireSignatures(attestations: readonly Attestation[], digest: Hex, quorum: number): Hex[] {
+  const signatures = attestations.flatMap((one) => (one.digest === digest ? one.signature : []))
+  if (signatures.length < quorum) throw refused('Too few members have signed the call.', BY_HAND)
+  return signatures
 }
 
 /** Checks that the deployment’s newest version, whose committee signs, can make the call. */

@@ -4,6 +4,7 @@
 import { Fault } from '../../../../bricks/kit'
 import { familyOf } from '../../../../bricks/kit/chains/chain-id'
 import type { RecoveredCall } from '../../../adapters/prisma/store'
+import type { RunStatus } from '../../../interfaces'
 import { signersOfReport } from '../../../protocol/attest/check-retry'
 import { deliveryOfCall, type KeptCall } from '../../../protocol/attest/kept-call'
 import { operatorCards } from '../../../protocol/committee/committee'
@@ -45,8 +46,14 @@ export async function checkRecoveredCalls(deps: RuntimeDeps, dueMs: number, loop
   return due.length === BATCH_SIZE
 }
 
-async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{ call?: KeptCall; isDone: boolean }> {
-  const { store, clock } = deps
+interface CallCheck {
+  /** The call, if its signatures have changed. */
+  call?: KeptCall
+  isDone: boolean
+}
+
+async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<CallCheck> {
+  const { store } = deps
   const { report, signedAct } = recovered.call
   const [deployment, own] = await Promise.all([store.deployment(report.deployment), store.run(report.run)])
   if (!deployment || !('terms' in signedAct.act)) return { isDone: true }
@@ -56,9 +63,21 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
   if (own?.endedMs === null) return { isDone: false }
   if (own?.status === 'settled' || (own?.clearedMs && own.status !== 'skipped')) return { isDone: true }
 
-  const { isDelivered, isFinal, problem, failure } = await readDelivery(deps, recovered.call, q)
+  const reading = await readDelivery(deps, recovered.call, q)
+  return recordDelivery(deps, recovered, reading, { version: deployment.version, status: own?.status ?? 'skipped', q })
+}
+
+/** Opens or withdraws a call’s item after a reading of its chain. `version` is the deployment’s newest, and `status` is that of the call’s run. */
+export async function recordDelivery(
+  deps: RuntimeDeps,
+  recovered: RecoveredCall,
+  { isDelivered, isFinal, problem, failure }: DeliveryReading,
+  { version, status, q }: { version: number; status: RunStatus; q: number },
+): Promise<CallCheck> {
+  const { store, clock } = deps
+  const { report } = recovered.call
   if (isDelivered) return store.withdrawOpenItem(report).then(() => ({ isDone: isFinal }))
-  const { run, item } = await describeRecoveredCall(deps, recovered, { version: deployment.version, atMs: clock.nowMs(), problem, failure })
+  const { run, item } = await describeRecoveredCall(deps, recovered, { version, atMs: clock.nowMs(), problem, failure })
   if (await recordRecoveredPayments(deps, recovered.call, run, item)) await store.openRecoveredItem(run, item)
   if (
     failure &&
@@ -66,13 +85,13 @@ async function checkCall(deps: RuntimeDeps, recovered: RecoveredCall): Promise<{
   )
     await store.advance({
       run: report.run,
-      from: [own?.status ?? 'skipped'],
+      from: [status],
       atMs: clock.nowMs(),
       events: [{ type: 'settlement.failed', data: failure }],
     })
   if (!isFinal || !item.canRetry || (await store.itemState(report.run, report.slot))?.closedAs !== null) return { isDone: isFinal }
   let call = withValidSignatures(deps, recovered.call)
-  if (call.signatures.length < q) call = await countersign(deps, call, deployment.version)
+  if (call.signatures.length < q) call = await countersign(deps, call, version)
   return { call, isDone: call.signatures.length >= q }
 }
 
@@ -85,27 +104,33 @@ interface DeliveryReading {
 
 async function readDelivery(deps: RuntimeDeps, call: KeptCall, quorum: number): Promise<DeliveryReading> {
   const { chain, report } = call
-  const delivery = deliveryOfCall(call)
   try {
     const reader = targetReaderOf(deps, chain)
     if (!reader) throw unknownChainFault(chain)
     const paid = await findPaidByOthers(deps, { chain, receiver: report.receiver, payload: call.payload })
     if (paid) return { isDelivered: true, isFinal: paid === 'not_due' }
-    const isExpired = deps.clock.nowMs() > delivery.validUntilMs
-    const wasDelivered = isExpired ? await reader.wasDelivered(report, delivery) : undefined
-    const isFinal = wasDelivered !== undefined
-    if (wasDelivered ?? (await reader.isDelivered(report, delivery))) {
-      const failure = await compareRecoveredCall(reader, withValidSignatures(deps, call), quorum)
-      return { isDelivered: !failure, isFinal, failure }
-    }
-    if (isFinal || !isExpired) return { isDelivered: false, isFinal }
-    // A chain that mines on demand must be made to show the expiry.
-    await destinationOf(chain).confirmExpiry(deps, report.run, delivery)
-    return { isDelivered: false, isFinal: false }
+    return await readReport(deps, reader, call, quorum)
   } catch (error) {
     if (!(error instanceof Fault)) throw error
     return { isDelivered: false, isFinal: false, problem: error.message }
   }
+}
+
+/** Reads whether a call’s own report was delivered. @throws {Fault} if the chain cannot be read. */
+export async function readReport(deps: RuntimeDeps, reader: TargetReader, call: KeptCall, quorum: number): Promise<DeliveryReading> {
+  const { chain, report } = call
+  const delivery = deliveryOfCall(call)
+  const isExpired = deps.clock.nowMs() > delivery.validUntilMs
+  const wasDelivered = isExpired ? await reader.wasDelivered(report, delivery) : undefined
+  const isFinal = wasDelivered !== undefined
+  if (wasDelivered ?? (await reader.isDelivered(report, delivery))) {
+    const failure = await compareRecoveredCall(reader, withValidSignatures(deps, call), quorum)
+    return { isDelivered: !failure, isFinal, failure }
+  }
+  if (isFinal || !isExpired) return { isDelivered: false, isFinal }
+  // A chain that mines on demand must be made to show the expiry.
+  await destinationOf(chain).confirmExpiry(deps, report.run, delivery)
+  return { isDelivered: false, isFinal: false }
 }
 
 /**

@@ -2,16 +2,19 @@ import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { RunRecord } from '../../../interfaces'
 import { nextAttemptKey, TRIGGER_SLOT } from '../../../protocol/chain-watch/event-retry'
 import { LATE_PAYDAYS } from '../../../protocol/deploy/features'
-import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import type { PaydayAct } from '../../../protocol/paydays/late-run'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
-import { explainUnpayable, loadPayday, type Payment, paymentsOf } from '../../paydays/load-payday'
+import { explainUnpayable, type LoadedPayday, loadPayday, type Payment, paymentsOf } from '../../paydays/load-payday'
 import { PAY_BY_HAND } from '../../paydays/payday-item'
 import { readPayment } from '../../paydays/read-payment'
 import { requireTrigger } from '../../runs/bundle-start'
 import type { LoadedVersion } from '../../runs/load'
+import { hasQuorumWith } from '../../runs/node-presence'
 import type { ActDeps } from '../admit-act'
+
+type ItemState = Awaited<ReturnType<ActDeps['store']['itemState']>>
+type ReadPayment = Payment & Awaited<ReturnType<typeof readPayment>>
 
 const refused = (message: string, remedy = PAY_BY_HAND): Fault => new Fault('retry_refused', message, { remedy })
 
@@ -27,21 +30,35 @@ export async function planLateRun(deps: ActDeps, newest: LoadedVersion, act: Pay
   const { store, catalogue } = deps
   const { deployment, paydayMs } = act
   const [item, row] = await Promise.all([store.itemState(act.run, act.slot), store.payday(deployment, paydayMs)])
-  const payday = row && (await loadPayday(deps, row))
+  const payday = requireOpenPayday(act, item, row && (await loadPayday(deps, row)))
+  await checkPayable(deps, payday, { ...newest, payments: await paymentsOf(deps, newest, paydayMs) })
+  checkUnpaid(await Promise.all(payday.payments.map(async (one) => ({ ...one, ...(await readPayment(deps, payday, one)) }))))
+  const trigger = requireTrigger(triggerOf(newest.bundle.content, catalogue, deployment))
+  return { triggerKey: nextAttemptKey(payday.triggerKey), input: trigger.input(paydayMs) }
+}
+
+/** Returns the payday if the act names its newest attempt, whose item is open and allows a retry. @throws {Fault} `retry_refused`. */
+export function requireOpenPayday(act: PaydayAct, item: ItemState, payday: LoadedPayday | null): LoadedPayday {
   if (act.slot !== TRIGGER_SLOT || item?.closedAs !== null || payday?.run?.id !== act.run)
     throw refused('The run has no open payday of that time.', 'Reload the deployment’s open items.')
   if (!item.canRetry) throw refused('This payday cannot be paid by a late run.', item.remedy)
+  return payday
+}
 
-  const payments = await paymentsOf(deps, newest, paydayMs)
-  if (payments.length !== payday.payments.length || !payday.payments.every((old) => payments.some((one) => isSamePayment(old, one))))
+/** Checks that the `newest` version makes a payday’s payments, and that it and its nodes may do so late. @throws {Fault} `retry_refused`. */
+export async function checkPayable(deps: ActDeps, payday: LoadedPayday, newest: LoadedVersion & { payments: Payment[] }): Promise<void> {
+  const { payments, terms } = newest
+  const isStillMade = (old: Payment) => payments.some((one) => isSamePayment(old, one))
+  if (payments.length !== payday.payments.length || !payday.payments.every(isStillMade))
     throw refused('The deployment’s newest version pays other jobs, or under other ids, than were due then.')
-  const obstacle = await explainUnpayable(deps, { ...payday, ...newest, payments })
+  const obstacle = await explainUnpayable(deps, { ...payday, ...newest })
   if (obstacle) throw refused(obstacle)
-  const nodes = await Promise.all((operatorsOf(newest.terms) ?? []).map(({ address }) => store.operator(address)))
-  if (nodes.length > 0 && nodes.filter((node) => node?.about?.features?.includes(LATE_PAYDAYS.name)).length < quorumOfTerms(newest.terms).q)
+  if (!(await hasQuorumWith(deps, terms, LATE_PAYDAYS.name)))
     throw refused('Too few of the operators’ nodes can pay a missed payday.', 'Ask the operators to upgrade Phat Bricks.')
+}
 
-  const readings = await Promise.all(payday.payments.map(async (one) => ({ ...one, ...(await readPayment(deps, payday, one)) })))
+/** Checks that the chain shows something to pay, and nothing that a late run would repeat. @throws {Fault} `retry_refused`, `retry_too_early`. */
+export function checkUnpaid(readings: readonly ReadPayment[]): void {
   if (readings.every(({ isPaid }) => isPaid)) throw refused('The payday has been paid.', 'Do not repeat it. The item closes by itself.')
   if (readings.some(({ isPaid, keys }) => isPaid && !keys)) throw refused('A late run would repeat a payment that has no id.')
   const [awaited] = readings.flatMap((reading) => reading.awaited ?? [])
@@ -51,6 +68,4 @@ export async function planLateRun(deps: ActDeps, newest: LoadedVersion, act: Pay
       `The payment has no id, and a report for it may be valid until ${new Date(awaited.validUntilMs).toISOString()}.`,
       { remedy: 'Try again once a block after that time is final.', retry: true },
     )
-  const trigger = requireTrigger(triggerOf(newest.bundle.content, catalogue, deployment))
-  return { triggerKey: nextAttemptKey(payday.triggerKey), input: trigger.input(paydayMs) }
 }

@@ -1,18 +1,17 @@
-import { expect, test, vi } from 'vitest'
-import * as due from '../../../protocol/schedule/due'
-import * as bundles from '../../../workflow/bundle/make-bundle'
-import * as since from '../../recovery/watermark'
-import { OPERATOR_TERMS } from '../../testing/stand-ins.fixture'
+import { expect, test } from 'vitest'
+import { bundleOf, graphOf } from '../../../analysis/rehearse/record.fixture'
+import { CHAIN, catalogue } from '../../member/fake-deps.fixture'
+import { taskOf, termsOf } from '../../member/task.fixture'
 import { planLosses } from './plan-losses'
 
 test.each([
-  ['a schedule', {}, 7],
-  ['a block trigger', { watch: { kind: 'block' } }, undefined],
-  ['a webhook', { delivery: {} }, undefined],
-])('from when the recovery of %s looks for missed paydays', async (_, trigger, fromMs) => {
-  vi.spyOn(bundles, 'readBundle').mockReturnValue({ content: { plan: { steps: [] }, settlements: [] } })
-  vi.spyOn(due, 'triggerOf').mockReturnValue(trigger)
-  vi.spyOn(since, 'lostSinceMs').mockReturnValue(7)
-  const losses = await planLosses({ store: { ciphertexts: async () => [] } }, { deployment: {} }, OPERATOR_TERMS, [], false)
+  ['a schedule', ['interval'], 7],
+  ['a block trigger', ['new-block', { chain: CHAIN }], undefined],
+  ['a webhook', ['webhook', { trustGateway: true }], undefined],
+])('from when the recovery of %s looks for missed paydays', async (_, start, fromMs) => {
+  const nodes = { start, value: ['constant', { value: '5' }], write: ['feed-write'] }
+  const task = taskOf('named', bundleOf(graphOf(nodes, 'start.run>value.run value.value>write.value')))
+  const answers = [{ watermarkMs: 7 }, { watermarkMs: 7 }]
+  const losses = await planLosses({ catalogue, store: { ciphertexts: async () => [] } }, task, termsOf(task), answers, false)
   expect(losses.paydaysFromMs).toBe(fromMs)
 })
