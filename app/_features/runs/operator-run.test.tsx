@@ -78,11 +78,12 @@ test('a run that waits while it is due says why', () => {
   expect(html).not.toMatch(SIMULATED)
 })
 
-test('a run that is refused before it has a committee says why, and offers no evidence', () => {
+test('a run that is refused before it has a committee says why, and offers the editor but no evidence', () => {
   const data = { end: 'refused', reason: 'Cleo and Dev did not sign.', code: 'set_unvouched', remedy: 'Ask those operators.' } as const
   const html = render({ ...run, status: 'refused' }, [...due, { seq: 2, runId: hash, at: 0, type: 'run.ended', data }])
-  for (const text of [data.reason, data.code, data.remedy, 'No operator ran', runTexts.noCommittee]) expect(html).toContain(text)
-  for (const text of ['evidence.json', runTexts.onCanvas, runTexts.verified.title, operatorTexts.pending]) expect(html).not.toContain(text)
+  for (const text of [data.reason, data.code, data.remedy, 'No operator ran', runTexts.noCommittee, runTexts.toEditor])
+    expect(html).toContain(text)
+  for (const text of ['evidence.json', runTexts.verified.title, operatorTexts.pending]) expect(html).not.toContain(text)
   expect(html).not.toMatch(SIMULATED)
 })
 
