@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
-import * as queries from '@/app/_client/use-query'
-import * as wallet from '@/app/_features/wallet'
-import { firstResultOf } from './hook.fixture'
+import { answerApi, mountHook } from '@/app/_client/browser.fixture'
+import { useWallet } from '@/app/_features/wallet'
+import { openEmptyProfile } from '@/app/_features/wallet/wallet.fixture'
 import { NEW, usePurpose } from './use-purpose'
 
 const deployments = [
@@ -17,10 +17,11 @@ test.each([
   ['?upgrade=foreign', false, 'newest'],
   ['?upgrade=new', false, NEW],
   ['?upgrade=older', true, NEW],
-])('a signature upgrades the owner’s own deployment, but never in Go live: “%s”, %s', (search, isGoingLive, chosen) => {
+])('a signature upgrades the owner’s own deployment, but never in Go live: “%s”, %s', async (search, isGoingLive, chosen) => {
   vi.stubGlobal('location', { search })
-  vi.spyOn(wallet, 'useWallet').mockReturnValue({ owner: 'me' })
-  vi.spyOn(queries, 'useQuery').mockReturnValue({ state: 'ready', data: { deployments } })
-  const purpose = firstResultOf(() => usePurpose('workflow', undefined, isGoingLive))
-  expect(purpose).toMatchObject({ chosen, hasOtherOwner: true, active: deployments.slice(1) })
+  openEmptyProfile()
+  useWallet.getState().choose({ owner: 'me', source: 'talisman' })
+  answerApi({ listDeployments: { deployments } })
+  const purpose = await mountHook(() => usePurpose('workflow', undefined, isGoingLive))
+  expect(purpose.current).toMatchObject({ chosen, hasOtherOwner: true, active: deployments.slice(1) })
 })

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test, vi } from 'vitest'
+import { mountHook, setIsPhone } from '@/app/_client/browser.fixture'
 import type { UsageRow } from '@/app/_schemas'
-import * as media from '@/app/_ui/use-media-query'
 import { figuresOf } from './figures'
 import { UsageTable } from './usage-table'
 
@@ -19,21 +19,23 @@ const row: UsageRow = {
   gas: {},
 }
 
-function render(isPhone: boolean): string {
-  vi.spyOn(media, 'useIsPhone').mockReturnValue(isPhone)
+async function render(isPhone: boolean): Promise<string> {
+  setIsPhone(isPhone)
   const handlers = { onSort: vi.fn(), onOwner: vi.fn(), onAction: vi.fn() }
-  return renderToStaticMarkup(
-    <UsageTable rows={[row]} figures={figuresOf(row, [])} sorting={{ sort: 'runs', order: 'desc' }} {...handlers} />,
+  const table = await mountHook(() =>
+    UsageTable({ rows: [row], figures: figuresOf(row, []), sorting: { sort: 'runs', order: 'desc' }, ...handlers }),
   )
+  return renderToStaticMarkup(table.current)
 }
 
-test('a wide screen has a column for each figure', () => {
-  expect(render(false).match(/<th /g)).toHaveLength(7)
-  expect(render(false)).not.toContain('Sort by')
+test('a wide screen has a column for each figure', async () => {
+  const html = await render(false)
+  expect(html.match(/<th /g)).toHaveLength(7)
+  expect(html).not.toContain('Sort by')
 })
 
-test('a phone has one column with every figure, and can still sort', () => {
-  const html = render(true)
+test('a phone has one column with every figure, and can still sort', async () => {
+  const html = await render(true)
   expect(html.match(/<th /g)).toHaveLength(1)
   expect(html).toMatch(/Sort by.*Sort in ascending order.*Running.*2 of 3.*Runs.*1,200.*Failed or refused.*Worker time.*Storage.*Stake/)
 })

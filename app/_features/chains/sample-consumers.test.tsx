@@ -1,11 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { beforeEach, expect, test, vi } from 'vitest'
-import * as session from '@/app/_client/use-session'
+import { expect, test } from 'vitest'
 import type { SampleConsumers } from '@/app/_schemas'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import { ConsumerRows } from './sample-consumers'
-
-beforeEach(() => void vi.spyOn(session, 'useHasRole').mockReturnValue(true))
 
 const at = (digit: number) => `0x${String(digit).repeat(40)}` as const
 const counts = { isFailing: false, requestCount: 2, answerCount: 1 }

@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, test, vi } from 'vitest'
-import * as session from '@/app/_client/use-session'
+import { expect, test } from 'vitest'
 import type { ChainInfo } from '@/app/_schemas'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import { SamplesCard } from './samples-card'
@@ -12,7 +11,6 @@ const token = {
 }
 
 function render(isFoldable: boolean): string {
-  vi.spyOn(session, 'useHasRole').mockReturnValue(true)
   const chain = { id: 'eip155:31337', samples: [token] } as ChainInfo
   return renderToStaticMarkup(
     <TooltipProvider>

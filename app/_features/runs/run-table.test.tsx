@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
+import { mountHook, setIsPhone } from '@/app/_client/browser.fixture'
 import type { RunSummary } from '@/app/_schemas'
-import * as media from '@/app/_ui/use-media-query'
 import { RunTable } from './run-table'
 
 const run = (number: number, amount: string): RunSummary => ({
@@ -24,9 +24,11 @@ it('gives the values of a deployment equal decimals', () => {
   expect(html.match(/3,4\d\d[.\d]*/g)).toEqual(['3,441.310', '3,438.046', '3,440.000'])
 })
 
-it('has one column on a phone, with the deployment, state, reason and value', () => {
-  vi.spyOn(media, 'useIsPhone').mockReturnValue(true)
-  const html = renderToStaticMarkup(<RunTable showDeployment runs={[{ ...run(1, '3441.31'), reason: 'the heartbeat was due' }]} />)
+it('has one column on a phone, with the deployment, state, reason and value', async () => {
+  setIsPhone(true)
+  const runs = [{ ...run(1, '3441.31'), reason: 'the heartbeat was due' }]
+  const table = await mountHook(() => RunTable({ showDeployment: true, runs }))
+  const html = renderToStaticMarkup(table.current)
   expect(html.match(/<td/g)).toHaveLength(1)
   expect(html).toMatch(/Feed.*Settled.*The heartbeat was due.*3,441\.31/)
 })

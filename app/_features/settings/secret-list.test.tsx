@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test, vi } from 'vitest'
+import { mountHook, setIsPhone } from '@/app/_client/browser.fixture'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
-import * as media from '@/app/_ui/use-media-query'
 import { HeldByOperators } from './held-by-operators'
 import { SecretList } from './secret-list'
 import { settingsTexts } from './texts'
@@ -36,9 +36,12 @@ test('a secret shows its name, hosts and times, and each button says which one i
   expect(html).toContain('<caption class="sr-only">Secrets</caption>')
 })
 
-test('on a phone, a secret’s details share one cell beside its buttons', () => {
-  vi.spyOn(media, 'useIsPhone').mockReturnValue(true)
-  const html = render([{ name: 'API_KEY', hosts: ['api.example.com'], createdMs: 0, updatedMs: 0, lastUsedMs: null, usedBy: [] }])
+test('on a phone, a secret’s details share one cell beside its buttons', async () => {
+  setIsPhone(true)
+  vi.stubGlobal('location', { search: '' })
+  const secrets = [{ name: 'API_KEY', hosts: ['api.example.com'], createdMs: 0, updatedMs: 0, lastUsedMs: null, usedBy: [] }]
+  const list = await mountHook(() => SecretList({ owner: 'me', secrets }))
+  const html = renderToStaticMarkup(<TooltipProvider>{list.current}</TooltipProvider>)
   const [, details, buttons, ...others] = html.split('<td')
   expect(details).toMatch(/API_KEY.*Allowed hosts.*api\.example\.com.*Used by.*no deployment/)
   expect(buttons).toMatch(/Replace API_KEY.*Delete API_KEY/)

@@ -1,21 +1,16 @@
-import { numberToHex } from 'viem'
-import { privateKeyToAccount } from 'viem/accounts'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { requestSignature } from './request-signature'
-import * as throwaway from './throwaway'
-import { useWallet } from './wallet-store'
-
-const [own, other] = [1, 2].map((n) => privateKeyToAccount(numberToHex(n, { size: 32 })))
+import { openEmptyProfile, selectNewKey } from './wallet.fixture'
 
 test.each([
-  ['the named account signs', own, own, 'signed'],
-  ['another account is selected', other, other, 'wallet_account_gone'],
-  ['another key signs', own, other, 'act_altered'],
-])('a signature is returned only if it is the owner’s: %s', async (_, selected, signer, expected) => {
-  const account = { owner: selected.address.toLowerCase(), source: 'throwaway' }
-  vi.spyOn(useWallet, 'getState').mockReturnValue({ account, reach: async () => {} })
-  vi.spyOn(throwaway, 'signWithThrowaway').mockImplementation(() => signer.signMessage({ message: 'A text' }))
-  const result = await requestSignature(own.address.toLowerCase(), 'A text').then(
+  ['the named account signs', () => {}, 'signed'],
+  ['another account is selected', selectNewKey, 'wallet_account_gone'],
+  // The account stays selected, but its seed is lost, so a new key signs.
+  ['another key signs', openEmptyProfile, 'act_altered'],
+])('a signature is returned only if it is the owner’s: %s', async (_, change, expected) => {
+  const { owner } = await selectNewKey()
+  await change()
+  const result = await requestSignature(owner, 'A text', new AbortController().signal).then(
     () => 'signed',
     ({ code }) => code,
   )

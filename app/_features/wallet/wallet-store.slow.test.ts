@@ -2,7 +2,7 @@ import { Keyring } from '@polkadot/keyring'
 import { isAscii, u8aToHex, u8aWrapBytes } from '@polkadot/util'
 import { cryptoWaitReady } from '@polkadot/util-crypto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { toast } from '@/app/_ui/overlays/toast'
+import { onToastsMounted } from '@/app/_ui/overlays/toast'
 import { createEthereumWallet } from './ethereum/test-wallet.fixture'
 
 // A page’s globals and wallets by the injected standard; the library that speaks to them, the keys and the signatures are real.
@@ -193,8 +193,11 @@ test('accounts that a wallet does not announce are noticed when the page regains
 
 test('a cancelled request rejects immediately, and its late signature is reported as discarded', async () => {
   const { useWallet, signText } = await load()
-  const warn = vi.spyOn(toast, 'warn').mockImplementation(() => {})
+  const sonner = { info: vi.fn(), success: vi.fn(), warning: vi.fn(), error: vi.fn(), dismiss: vi.fn() }
+  onToastsMounted(sonner)
   await useWallet.getState().connect()
+  // Toasts of earlier tests have waited for the container.
+  sonner.warning.mockClear()
   let approve = () => {}
   approval = new Promise((resolve) => {
     approve = resolve
@@ -204,9 +207,9 @@ test('a cancelled request rejects immediately, and its late signature is reporte
   await vi.waitFor(() => expect(asked).toEqual(['a text']))
   request.abort()
   await expect(signing).rejects.toMatchObject({ code: 'wallet_rejected', message: expect.stringContaining('cancelled') })
-  expect(warn).not.toHaveBeenCalled()
+  expect(sonner.warning).not.toHaveBeenCalled()
   approve()
-  await vi.waitFor(() => expect(warn).toHaveBeenCalledWith('Signature discarded', expect.anything()))
+  await vi.waitFor(() => expect(sonner.warning).toHaveBeenCalledWith('Signature discarded', expect.anything()))
 })
 
 test('a request that is cancelled while the wallet connects never reaches the wallet', async () => {

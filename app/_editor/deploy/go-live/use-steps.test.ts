@@ -1,29 +1,32 @@
-import { expect, test, vi } from 'vitest'
-import { firstResultOf } from '../hook.fixture'
+import { expect, test } from 'vitest'
+import { answerApi, mountHook } from '@/app/_client/browser.fixture'
 import { addressOfByte, formOf, localChain, someOperators } from '../sheet.fixture'
 import { goLiveTexts as texts } from './texts'
-import * as facts from './use-facts'
 import { useSteps } from './use-steps'
 
 const chain = { ...localChain, id: 'eip155:8453', name: 'Base' }
 const to = (contract) => ({ targets: { write: [{ chain: chain.id, contract }] } })
 
-function openIn(step, fields, gas) {
-  vi.spyOn(facts, 'useAlertFacts').mockReturnValue({})
-  vi.spyOn(facts, 'useGasFacts').mockReturnValue([{ chain, topUpWei: 0n, budgets: [1n], ...gas }])
+async function openIn(step, fields, { balanceWei = '1000', budgets = [{ of: null, weiPerDay: '1' }], substrate } = {}) {
+  const listChains = substrate
+    ? { chains: [], substrateChains: [{ ...chain, ...substrate }] }
+    : { chains: [{ ...chain, relayer: { targetWei: '1000', balanceWei } }], substrateChains: [] }
+  answerApi({ listChains, getBudgets: { budgets } })
   const form = formOf({ ...to('feed'), signer: addressOfByte(7), ...fields })
-  const deploying = { form, directory: {}, awaitedApprovers: [], settlements: [{ feed: {} }], generation: 2 }
-  return firstResultOf(() => useSteps(deploying, { chains: [chain] })).find(({ id }) => id === step)?.open
+  const quote = { costs: [{ chain: chain.id, weiPerFirstWrite: '0' }] }
+  const deploying = { form, quote, directory: {}, awaitedApprovers: [], settlements: [{ feed: {} }], generation: 2 }
+  const steps = await mountHook(() => useSteps(deploying, { chains: [chain] }))
+  return steps.current.find(({ id }) => id === step)?.open
 }
 
 test.each([
   ['funded', {}, []],
-  ['short of funds', { topUpWei: 1n }, [texts.gas.short('Base')]],
-  ['unread', { topUpWei: undefined }, [texts.gas.unknown('Base')]],
+  ['short of funds', { balanceWei: '0' }, [texts.gas.short('Base')]],
+  ['unread', { balanceWei: null }, [texts.gas.unknown('Base')]],
   ['without a budget', { budgets: [] }, [expect.stringContaining('Nothing limits')]],
-  ['short of funds on Substrate', { chain: { ...chain, token: {}, relayer: { funds: { low: true } } } }, [texts.gas.short('Base')]],
-])('the gas step is done only with funds and a budget: the relayer is %s', (_, gas, open) => {
-  expect(openIn('gas', {}, gas)).toEqual(open)
+  ['short of funds on Substrate', { substrate: { token: {}, relayer: { funds: { low: true } } } }, [texts.gas.short('Base')]],
+])('the gas step is done only with funds and a budget: the relayer is %s', async (_, gas, open) => {
+  expect(await openIn('gas', {}, gas)).toEqual(open)
 })
 
 test.each([
@@ -33,11 +36,12 @@ test.each([
   ['operators', 'is open without operators', { runBy: 'operators' }, [texts.operators.none]],
   ['operators', 'is done with four operators', { runBy: 'operators', operators: someOperators(4) }, []],
   ['operators', 'is open with simulated workers', { runBy: 'workers', operators: someOperators(4) }, [expect.any(String)]],
-])('the step “%s” %s', (step, _, fields, open) => {
-  expect(openIn(step, fields)).toEqual(open)
+])('the step “%s” %s', async (step, _, fields, open) => {
+  expect(await openIn(step, fields)).toEqual(open)
 })
 
-test('a feed without a controller keeps the approvers’ step open', () => {
-  const countWith = (controller) => openIn('approvers', { chains: { [chain.id]: { controller } } }).length
-  expect(countWith('')).toBe(countWith(addressOfByte(1)) + 1)
+test('a feed without a controller keeps the approvers’ step open', async () => {
+  const openWith = (controller) => openIn('approvers', { chains: { [chain.id]: { controller } } })
+  const controlled = await openWith(addressOfByte(1))
+  expect(await openWith('')).toHaveLength(controlled.length + 1)
 })

@@ -1,6 +1,5 @@
-import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test, vi } from 'vitest'
-import * as queries from '@/app/_client/use-query'
+import { answerApi, mountHook } from '@/app/_client/browser.fixture'
 import { SafeNextStep } from './stand-in-safe'
 
 const granted = { isTestSafe: true, state: 'granted' }
@@ -10,9 +9,9 @@ test.each([
   ['a test Safe that has not granted one job', [granted, { ...granted, state: 'not_granted' }], 'setup'],
   ['a real Safe beside a test Safe', [granted, { state: 'not_granted' }], undefined],
   ['no known Safe', [], undefined],
-])('a run is suggested only once test Safes alone pay: %s', (_, grants, next) => {
+])('a run is suggested only once test Safes alone pay: %s', async (_, grants, next) => {
   const actions = vi.fn()
-  vi.spyOn(queries, 'useQuery').mockReturnValue({ state: 'ready', data: { grants } })
-  renderToStaticMarkup(<SafeNextStep id="d" actions={actions} />)
-  expect(actions).toHaveBeenCalledWith(next)
+  answerApi({ getSafeGrants: { grants } })
+  await mountHook(() => SafeNextStep({ id: 'd', actions }))
+  expect(actions).toHaveBeenLastCalledWith(next)
 })

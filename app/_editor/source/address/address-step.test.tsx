@@ -1,34 +1,45 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { expect, test, vi } from 'vitest'
-import * as buttons from '@/app/_ui/controls/button'
+import { expect, test } from 'vitest'
+import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
+import { feedEntry, rateEntry, urlEntry } from '@/bricks/sources/entries.fixture'
+import { MAX_SOURCES } from '@/engine/workflow/source'
 import { sourceTexts } from '../texts'
 import { AddressStep } from './address-step'
-import * as lists from './candidate-list'
-import * as choices from './choose-candidates'
-import * as questions from './questions'
+import { addressTargetOf } from './choose-candidates'
 import { addressTexts as texts } from './texts'
 
-const candidate = { entry: { kind: 'market', name: 'A' }, assumptions: [], isSelected: true }
+const candidate = { entry: feedEntry(1), title: 'A', price: '1', warnings: [], assumptions: [], isSelected: true }
+const question = { field: 'quote', text: 'Which currency?', options: [] }
+const urls = (count) => Array.from({ length: count }, (_, at) => urlEntry(`s${at}`))
+const targetOf = (sources, index) => addressTargetOf({ brick: 'sources', version: 3, config: { pair: 'TKN/USD', sources } }, index)
+
+/** Confirms a rate of 1 again, which is now another. */
+function confirmRate(rate) {
+  const target = targetOf([rateEntry(1)], 0)
+  return { target, offer: { entry: { ...target.earlier.entry, confirmed: { rate, atMs: 0 } } } }
+}
 
 test.each([
   ['a chosen source', {}, undefined],
   ['a lookup that is still running', { busy: true }, texts.blocked.pending],
   ['a refused answer', { problem: {} }, texts.blocked.failed],
-  ['an open question', { asked: [{ field: 'quote' }] }, sourceTexts.blocked.question],
-  ['an optional question', { asked: [{ field: 'quote', isOptional: true }] }, undefined],
+  ['an open question', { asked: [question] }, sourceTexts.blocked.question],
+  ['an optional question', { asked: [{ ...question, isOptional: true }] }, undefined],
   ['no chosen source', { offer: { isSelected: false } }, texts.blocked.none],
-  ['a full list', { room: 0 }, expect.any(String)],
-  ['rates beside market prices', { isMixed: true }, texts.blocked.mixed],
-  ['a rate above its limit', { offer: { excess: 'It is too high.' } }, texts.blocked.excess],
-])('sources are added only once everything is decided: %s', (_, { busy, problem, asked = [], offer, room = 1, isMixed }, reason) => {
-  const button = vi.spyOn(buttons, 'Button').mockReturnValue(null)
-  vi.spyOn(lists, 'CandidateList').mockReturnValue(null)
-  vi.spyOn(questions, 'QuestionField').mockReturnValue(null)
-  vi.spyOn(choices, 'offerCandidates').mockReturnValue([{ ...candidate, ...offer }])
-  vi.spyOn(choices, 'roomIn').mockReturnValue(room)
-  vi.spyOn(choices, 'needsLowerOfBoth').mockReturnValue(isMixed)
-  renderToStaticMarkup(<AddressStep state={{ busy, problem, answers: {}, result: { questions: asked, notes: [] } }} target={{}} />)
-  expect(button.mock.lastCall[0].disabledReason).toEqual(reason)
+  ['a list with room for one', { target: targetOf(urls(MAX_SOURCES - 1)) }, undefined],
+  ['a full list', { target: targetOf(urls(MAX_SOURCES)) }, texts.blocked.tooMany(0, MAX_SOURCES)],
+  ['rates beside market prices', { target: targetOf([rateEntry(2)]) }, texts.blocked.mixed],
+  ['a rate within its limit', confirmRate('1'), undefined],
+  ['a rate above its limit', confirmRate('2'), texts.blocked.excess],
+])('sources are added only once everything is decided: %s', (_, { busy, problem, asked = [], offer, target = targetOf([]) }, reason) => {
+  const result = { candidates: [{ ...candidate, ...offer }], questions: asked, notes: [] }
+  const html = renderToStaticMarkup(
+    <TooltipProvider>
+      <AddressStep state={{ busy, problem, answers: {}, result }} target={target} />
+    </TooltipProvider>,
+  )
+  const disabledReason = /<footer.*class="sr-only">([^<]*)</.exec(html)?.[1]
+  expect(disabledReason).toBe(reason)
 })
 
 test.each([

@@ -1,13 +1,10 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { beforeEach, expect, test, vi } from 'vitest'
-import * as session from '@/app/_client/use-session'
+import { expect, test } from 'vitest'
 import type { SubstrateChainInfo } from '@/app/_schemas'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import { LocalSubstrateCard } from './local-card'
 import { SubstrateBody } from './substrate-body'
-
-beforeEach(() => void vi.spyOn(session, 'useHasRole').mockReturnValue(true))
 
 const hub: SubstrateChainInfo = {
   id: `polkadot:${'68'.repeat(16)}`,
