@@ -1,7 +1,5 @@
-import { EventEmitter } from 'node:events'
-import { Pool } from 'pg'
-import { afterEach, describe, expect, test, vi } from 'vitest'
-import * as connecting from './connect'
+import { Client, Pool } from 'pg'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { findShortage } from './connection-limit'
 import { connectOrExplain } from './open-connection'
 import { openSharedPool } from './pool'
@@ -9,6 +7,17 @@ import { createSession } from './session'
 
 const url = 'postgresql://phat:hunter2@db.invalid/phat'
 afterEach(() => void vi.useRealTimers())
+
+/** Replaces the methods with which `pg` talks to a server. */
+function fakeDriver() {
+  const connect = vi.spyOn(Client.prototype, 'connect').mockResolvedValue()
+  const query = vi.spyOn(Client.prototype, 'query').mockResolvedValue({ rows: [] })
+  const end = vi.spyOn(Client.prototype, 'end').mockResolvedValue()
+  onTestFinished(() => {
+    for (const client of connect.mock.contexts) client.emit('end')
+  })
+  return { connect, query, end }
+}
 
 test.each([
   [{ code: 'SELF_SIGNED_CERT_IN_CHAIN' }, 'is not trusted'],
@@ -20,7 +29,7 @@ test.each([
   [{ code: '53300' }, 'has no free connection'],
   [{ code: 'ENOTFOUND', syscall: 'getaddrinfo' }, 'cannot log in'],
 ])('the connection error %j says: %s', async (fields, text) => {
-  vi.spyOn(connecting, 'connect').mockRejectedValue(Object.assign(new Error('failed'), fields))
+  fakeDriver().connect.mockRejectedValue(Object.assign(new Error('failed'), fields))
   await expect(connectOrExplain(url)).rejects.toThrow(text)
 })
 
@@ -29,18 +38,17 @@ describe('a shortage of connections', () => {
   function fakeDatabase({ limits = [], poolSize, busy = 0, failsAt, isReusing = false }) {
     const open = new Set()
     let attempts = 0
-    vi.spyOn(connecting, 'connect').mockImplementation(async () => {
+    const { connect, query, end } = fakeDriver()
+    connect.mockImplementation(async function (this: Client) {
       const isQueued = open.size + busy >= poolSize || ++attempts === failsAt
-      const client = {
-        processID: poolSize ? 2 : 1,
-        end: async () => void open.delete(client),
-        async query(sql: string) {
-          return { rows: sql.includes('max_connections') ? limits : [{ pid: 1, n: isReusing ? 1 : open.size + busy }] }
-        },
-      }
       if (isQueued) throw new Error('Query read timeout')
-      open.add(client)
-      return client
+      open.add(Object.assign(this, { processID: poolSize ? 2 : 1 }))
+    })
+    query.mockImplementation(async (sql: string) => ({
+      rows: sql.includes('max_connections') ? limits : [{ pid: 1, n: isReusing ? 1 : open.size + busy }],
+    }))
+    end.mockImplementation(async function (this: Client) {
+      open.delete(this)
     })
     return open
   }
@@ -101,41 +109,40 @@ describe('a shared pool', () => {
 describe('a session', () => {
   function openSession(holdsLocks: boolean) {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
-    const client = Object.assign(new EventEmitter(), { query: vi.fn(async () => ({})), end: vi.fn(async () => {}) })
-    const connect = vi.spyOn(connecting, holdsLocks ? 'connectLockSession' : 'connect').mockResolvedValue(client)
-    return { session: createSession(url, { holdsLocks }), client, connect }
+    return { session: createSession(url, { holdsLocks }), driver: fakeDriver() }
   }
 
   test('with locks beats while it has a user, and ends a whole beat after the last one', async () => {
-    const { session, client } = openSession(true)
+    const { session, driver } = openSession(true)
     const lease = await session.join()
+    driver.query.mockClear()
     await vi.advanceTimersByTimeAsync(11_000)
     await lease.leave('unlock')
     await lease.leave('unlock')
     await vi.advanceTimersByTimeAsync(4_000)
-    expect(client.query.mock.calls.map(([text]) => text)).toEqual(['select 1', 'select 1', 'unlock', 'select 1'])
-    expect(client.end).not.toHaveBeenCalled()
+    expect(driver.query.mock.calls.map(([text]) => text)).toEqual(['select 1', 'select 1', 'unlock', 'select 1'])
+    expect(driver.end).not.toHaveBeenCalled()
     await vi.advanceTimersByTimeAsync(5_000)
-    expect(client.end).toHaveBeenCalled()
+    expect(driver.end).toHaveBeenCalled()
   })
 
   test('tells every user when a heartbeat fails, and then connects again', async () => {
-    const { session, client, connect } = openSession(true)
+    const { session, driver } = openSession(true)
     const leases = await Promise.all([session.join(), session.join()])
     const onEnded = vi.fn()
     for (const { ended } of leases) void ended.then(onEnded)
-    client.query.mockRejectedValueOnce(new Error('Query read timeout'))
+    driver.query.mockRejectedValueOnce(new Error('Query read timeout'))
     await vi.advanceTimersByTimeAsync(5_000)
     await session.join()
-    expect([onEnded.mock.calls.length, connect.mock.calls.length]).toEqual([2, 2])
+    expect([onEnded.mock.calls.length, driver.connect.mock.calls.length]).toEqual([2, 2])
   })
 
   test('without locks ends with its last user', async () => {
-    const { session, client } = openSession(false)
+    const { session, driver } = openSession(false)
     const [first, second] = [await session.join(), await session.join()]
     await first.leave()
-    expect(client.end).not.toHaveBeenCalled()
+    expect(driver.end).not.toHaveBeenCalled()
     await second.leave()
-    expect(client.end).toHaveBeenCalledOnce()
+    expect(driver.end).toHaveBeenCalledOnce()
   })
 })

@@ -1,21 +1,30 @@
-import { expect, test, vi } from 'vitest'
-import * as loops from '../../runtime/async/poll-loop'
-import * as pace from '../start/chains/block-time'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { createManualClock } from '../../runtime/testing/test-clock.fixture'
 import { watchChains } from './watch-chains'
 
 test('a chain’s block time is measured once an hour, and kept unless it has changed', async () => {
-  const start = vi.spyOn(loops, 'startPollLoop').mockReturnValue({})
-  const measure = vi.spyOn(pace, 'findChangedBlockTime').mockResolvedValueOnce(2_000).mockResolvedValue(undefined)
-  const chain = { settings: { blockTimeMs: 12_000, finality: { tag: 'finalized', confirmations: 0 } }, head: async () => ({}) }
-  const shown: number[] = []
-  const activity = { update: (change) => shown.push(change({ chains: {} }).chains['eip155:1'].blockTimeMs) }
-  let nowMs = 5
-  watchChains({ readable: [{ id: 'eip155:1' }], survey: async () => chain }, { clock: { monotonicMs: () => nowMs }, activity })
-  const [[, poll]] = start.mock.calls
-  for (const afterMs of [0, 3_599_999, 3_600_000, 3_600_001, 7_200_000]) {
-    nowMs = 5 + afterMs
-    await poll({})
+  let paceMs = 2_000
+  const blockAt = async (number: bigint) => ({ number, timeMs: Number(number) * paceMs })
+  const settings = { blockTimeMs: 12_000, finality: { tag: 'latest', confirmations: 5 } }
+  const chain = { settings, head: () => blockAt(1_000n), block: vi.fn(blockAt) }
+  let shown = { chains: {} }
+  const activity = {
+    update(change) {
+      shown = change(shown)
+    },
   }
-  expect(shown).toEqual([12_000, 12_000, 2_000, 2_000, 2_000])
-  expect(measure).toHaveBeenCalledTimes(2)
+  const clock = createManualClock(0)
+  const [loop] = watchChains({ readable: [{ id: 'eip155:1' }], survey: async () => chain }, { clock, activity })
+  onTestFinished(() => loop.stop())
+  /** Returns the block time that is shown after a further wait, and how many blocks were read during it. */
+  async function after(ms: number) {
+    chain.block.mockClear()
+    await clock.advance(ms)
+    return [shown.chains['eip155:1'].blockTimeMs, chain.block.mock.calls.length]
+  }
+  expect(await after(3_599_999)).toEqual([12_000, 0])
+  expect(await after(1)).toEqual([2_000, 3])
+  paceMs = 2_100
+  expect(await after(3_599_999)).toEqual([2_000, 0])
+  expect(await after(1)).toEqual([2_000, 3])
 })

@@ -5,7 +5,7 @@ import { sampleTokenAbi } from '../../../contracts/abi.gen'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { isTestSafe, TEST_TOKEN } from '../../../contracts/sample-addresses'
 import { testSafeCode, testTokenCode } from '../../../contracts/samples/stand-in-safe.gen'
-import type { Chain, ChainSettings } from '../../../interfaces/chain'
+import type { Chain, ChainCall, ChainSettings } from '../../../interfaces/chain'
 import { createSafeCallsCall } from '../../../protocol/settle/safe-calls-module'
 import { fundLocal } from '../deploy'
 import { toChainFault } from '../rpc/rpc'
@@ -46,19 +46,25 @@ export async function fundTestSafe(settings: ChainSettings, { safe, allowances }
     to: safe,
     data: encodeFunctionData({ abi: testSafeAbi, functionName: 'enableModule', args: [SAFE_CALLS_ADDRESS] }),
   })
-  const mintable = [TEST_TOKEN.address, settings.samples?.token.toLowerCase()]
   for (const { asset, limit } of allowances) {
     const wanted = limit * FUNDED_PERIODS
     if (asset === zeroAddress && (await chain.balanceWei(safe)) < wanted) await fundLocal(url, safe, wanted).catch(asFault)
-    if (!mintable.includes(asset)) continue
+    if (!isMintable(settings, asset)) continue
     const held = await chain.call({ to: asset, data: encodeFunctionData({ abi: erc20Abi, functionName: 'balanceOf', args: [safe] }) })
-    const missing = wanted - BigInt(held ?? 0)
-    if (missing > 0n)
-      await sendToSample(chain, {
-        to: asset,
-        data: encodeFunctionData({ abi: sampleTokenAbi, functionName: 'mint', args: [safe, missing] }),
-      })
+    const mint = topUpCallOf(safe, { asset, limit }, BigInt(held ?? 0))
+    if (mint) await sendToSample(chain, mint)
   }
+}
+
+/** Whether anyone may mint a token, which holds for the test token and the sample token. */
+export const isMintable = ({ samples }: Pick<ChainSettings, 'samples'>, asset: string): boolean =>
+  [TEST_TOKEN.address, samples?.token.toLowerCase()].includes(asset)
+
+/** Returns the call that mints what a test Safe lacks of a token, or undefined if it holds enough. */
+export function topUpCallOf(safe: Address, { asset, limit }: { asset: Address; limit: bigint }, held: bigint): ChainCall | undefined {
+  const missing = limit * FUNDED_PERIODS - held
+  if (missing <= 0n) return undefined
+  return { to: asset, data: encodeFunctionData({ abi: sampleTokenAbi, functionName: 'mint', args: [safe, missing] }) }
 }
 
 /** Has a test Safe make the calls of a setup or revoke file. @throws {Fault} `test_safe_unavailable`, `sample_not_emitted`. */

@@ -34,9 +34,7 @@ export async function compareNodes(settings: ChainSettings | SubstrateSettings, 
     }),
   )
   const heads = nodes.flatMap(({ head }) => (head ? [head.number] : []))
-  const lowest = heads.reduce((min, number) => (number < min ? number : min), heads[0] ?? 0n)
-  const margin = BigInt(blocksIn(REORG_MARGIN, settings))
-  const height = lowest > margin ? lowest - margin : 0n
+  const height = comparedHeightOf(heads, settings)
   const hashes = await Promise.all(
     nodes.map(async ({ chain, head }) => (head && heads.length > 1 ? ((await chain.block(height).catch(() => null))?.hash ?? null) : null)),
   )
@@ -46,6 +44,13 @@ export async function compareNodes(settings: ChainSettings | SubstrateSettings, 
     const matching = known.filter((other) => other === hash).length
     return { host, head, tookMs, problem, agrees: hash === null || matching === known.length || 2 * matching > known.length }
   })
+}
+
+/** Returns the number of the block whose hashes are compared. */
+export function comparedHeightOf(heads: readonly bigint[], settings: ChainSettings | SubstrateSettings): bigint {
+  const lowest = heads.reduce((min, number) => (number < min ? number : min), heads[0] ?? 0n)
+  const margin = BigInt(blocksIn(REORG_MARGIN, settings))
+  return lowest > margin ? lowest - margin : 0n
 }
 
 function openNode(settings: ChainSettings | SubstrateSettings, fetch: typeof globalThis.fetch): NodeClient {

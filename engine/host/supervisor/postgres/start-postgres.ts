@@ -76,7 +76,7 @@ const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex')
  * The liveness probe, which asks whether the server supports TLS. Unlike a query, that needs no lock, free connection slot or disk access,
  * and also works during crash recovery.
  */
-function pingServer(port: number): Promise<void> {
+export function pingServer(port: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = net.connect({ host: '127.0.0.1', port, timeout: PING_TIMEOUT_MS })
     socket.on('error', reject).on('close', () => reject(new Error('Postgres did not respond.')))
@@ -164,7 +164,7 @@ async function stopServer(pid: number): Promise<void> {
  * Ends a hung server. SIGKILL alone would leave its hung backends, whose shared memory keeps a new server from starting. So a stopped
  * server is continued for an immediate shutdown, in which it kills them after five seconds.
  */
-async function killServer(pid: number): Promise<void> {
+export async function killServer(pid: number): Promise<void> {
   await signalAndWait(pid, 'SIGCONT', 0)
   if (!(await signalAndWait(pid, 'SIGQUIT', 15_000))) await signalAndWait(pid, 'SIGKILL', 2_000)
 }
