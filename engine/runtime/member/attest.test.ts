@@ -1,5 +1,5 @@
 import { encodeFunctionData, keccak256, parseAbi } from 'viem'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { setHashOf } from '../../protocol/agree/agree-on'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
@@ -9,11 +9,8 @@ import { observationHash, stateHash } from '../../protocol/observe/witness'
 import { epochMs } from '../../protocol/schedule/due'
 import { idOf, resultOrCode } from '../testing/stand-ins.fixture'
 import { attestAsMember, signOnce } from './attest'
-import * as evaluation from './evaluate-proposal'
 import { evaluateProposal } from './evaluate-proposal'
 import { ACCEPTED, CHAIN, keyAt, NOW_MS, nodeDeps, STRANGER, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
-import * as late from './queue/check-late-run'
-import { refuse } from './refuse'
 import {
   dueAt,
   payoutBundle,
@@ -232,19 +229,6 @@ test.each([
     signOnce({ run: {}, worker: {}, prepared: {} }, { setHash: idOf(1), dueRows }, [], { journal: { sign }, clock: { nowMs: () => 0 } })
   await signRows({ pay: [0] })
   expect(await resultOrCode(signRows(dueRows))).toEqual(reply)
-})
-
-test.each([
-  ['the late run of a payday', { action: 'retry', paydayMs: 0 }, 'It was paid.', 0],
-  ['the retry of an event', { action: 'retry', slot: -1 }, ACCEPTED, 1],
-])('whether a member signs %s if an earlier attempt has paid', async (_, act, verdict, signings) => {
-  const deps = simulatedDeps()
-  const evaluated = await evaluateProposal(drawn, proposalOf(drawn), deps, {})
-  vi.spyOn(evaluation, 'evaluateProposal').mockResolvedValue(evaluated)
-  vi.spyOn(late, 'checkLateRun').mockRejectedValue(refuse('It was paid.'))
-  const sign = vi.spyOn(deps.journal, 'sign')
-  expect(await attest({ ...drawn, run: { ...drawn.run, act: { act } } }, deps)).toBe(verdict)
-  expect(sign).toHaveBeenCalledTimes(signings)
 })
 
 test('a member evaluates a set with the rows of each proposal, not with those that it has seen first', async () => {

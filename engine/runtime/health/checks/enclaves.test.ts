@@ -1,7 +1,7 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { readSample, serveCollateral } from '../../../adapters/intel/services.fixture'
 import { createTestVendor, TEST_POLICY, type VendorOptions } from '../../../adapters/intel/test-vendor.fixture'
-import * as quotes from '../../../adapters/intel/verify-quote'
+import { trustRoot } from '../../../adapters/intel/trust-root.fixture'
 import { createCurrentVerifier } from '../../../host/start/current-quotes'
 import type { Collateral } from '../../../protocol/enclave/claim'
 import { enclavesCheck } from './enclaves'
@@ -21,8 +21,7 @@ async function setUp(terms: object = {}) {
   /** No published quote holds a key of ours, so operators have those of a test vendor. */
   function attest(options: VendorOptions, operators = [NORTH, SOUTH]) {
     const vendor = createTestVendor(START_MS, options)
-    const verifier = vi.fn(quotes.createQuoteVerifier(vendor.root))
-    vi.spyOn(quotes, 'createQuoteVerifier').mockReturnValue(verifier)
+    const verifier = trustRoot(vendor.root)
     const claims = Object.fromEntries(operators.map(({ address }) => [address, vendor.claim(address)]))
     Object.assign(deps.store, { newestEnclaveClaims: async () => claims })
     served.collateral = vendor.collateral

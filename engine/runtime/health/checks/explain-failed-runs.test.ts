@@ -1,8 +1,6 @@
-import { expect, test, vi } from 'vitest'
-import { catalogue } from '../../../protocol/delivery/workflows.fixture'
-import { explainFailedRuns } from './explain-failed-runs'
-import * as explain from './explain-source'
-import * as sources from './load-sources'
+import { expect, test } from 'vitest'
+import { sourcesToBlame } from '../../../protocol/health/sources/source-results'
+import { describeBlamed } from './explain-failed-runs'
 
 const resultOf = (name, code) => ({
   source: { name, pool: { id: 'pool', total: 3, needed: 3 } },
@@ -25,13 +23,8 @@ test.each([
   ],
   ['a failed source and a disputed one', [resultOf('A', 'down'), resultOf('B', null)], { headline: 'A fails. The others disagree.' }],
   ['only disputed sources', [resultOf('A', null)], { headline: 'The sources disagree.' }],
-])('the finding of runs that fail with %s', async (_, results, expected) => {
-  const content = { plan: { steps: [{ id: 'read', part: 'head' }] } }
-  vi.spyOn(sources, 'loadSources').mockResolvedValue({ content, resultsOf: async () => results })
-  vi.spyOn(explain, 'explainSource').mockImplementation(async (_deps, _activity, { source, code }) => ({
-    headline: `${source.name} fails.`,
-    fix: FIXES[code],
-  }))
-  const deps = { store: { run: async () => ({ version: 1 }), drawingText: async () => undefined }, catalogue }
-  expect(await explainFailedRuns(deps, { version: 1 }, { runs: 3, reason: 'read: No value.' })).toMatchObject(expected)
+])('the finding of runs that fail with %s', (_, results, expected) => {
+  const blamed = sourcesToBlame(results)
+  const explained = blamed.flatMap(({ source, code }) => (code ? { headline: `${source.name} fails.`, fix: FIXES[code] } : []))
+  expect(describeBlamed(blamed, explained, '3 runs in a row did not succeed.')).toMatchObject(expected)
 })

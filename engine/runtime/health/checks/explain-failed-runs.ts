@@ -43,16 +43,25 @@ async function explain(deps: HealthDeps, activity: DeploymentActivity, failing: 
   const isBeforeAgreement = [...reason.matchAll(BRICK_ID)].some(([, id]) => stepOf(id)?.part === 'head')
   const blamed = isBeforeAgreement ? sourcesToBlame(await resultsOf(runId)) : []
   const failed = blamed.flatMap(({ code, ...result }) => (code === null ? [] : { ...result, code, runId }))
-  const [first] = failed
-  if (!first) return blamed.length > 0 ? { ...general, headline: 'The sources disagree.' } : general
   const explained = await Promise.all(failed.map((one) => explainSource(deps, activity, one)))
+  return { ...general, ...describeBlamed(blamed, explained, detail) }
+}
+
+/** Words the finding of a run that lacked values. `explained` has an entry for each blamed source that failed, and `detail` is about the runs. */
+export function describeBlamed(
+  blamed: ReturnType<typeof sourcesToBlame>,
+  explained: readonly Awaited<ReturnType<typeof explainSource>>[],
+  detail: string,
+): Partial<Problem> {
+  const sources = blamed.filter(({ code }) => code !== null).map(({ source }) => source)
+  const [first] = sources
+  if (!first) return blamed.length > 0 ? { headline: 'The sources disagree.' } : {}
   const main = explained.find(({ fix }) => fix?.kind === 'replace_key') ??
     explained.find(({ headline }) => headline) ?? { fix: explained[0]?.fix }
-  const sources = failed.map(({ source }) => source)
-  const counts = sources.every(({ pool }) => pool?.id === first.source.pool?.id) ? countLeft(first.source, sources) : undefined
-  const others = failed.length > 1 ? ` In all, ${failed.length} sources fail.` : blamed.length > 1 ? ' The others disagree.' : ''
+  const counts = sources.every(({ pool }) => pool?.id === first.pool?.id) ? countLeft(first, sources) : undefined
+  const disagreement = blamed.length > 1 ? ' The others disagree.' : ''
+  const others = sources.length > 1 ? ` In all, ${sources.length} sources fail.` : disagreement
   return {
-    ...general,
     ...main,
     ...(main.headline && { headline: main.headline + others }),
     detail: [`No value came from ${shorten(sources.map(({ name }) => name).join(', '))}.`, describeCounts(counts) ?? [], detail]

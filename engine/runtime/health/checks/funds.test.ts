@@ -1,10 +1,8 @@
 import { parseEther, zeroAddress } from 'viem'
 import { expect, test, vi } from 'vitest'
-import * as spending from '../../../protocol/settle/funding'
-import * as readFunds from '../../relayer/funds/read-funds'
 import { NODE_DOWN } from '../../testing/stand-ins.fixture'
 import type { CheckScope, HealthDeps } from './check'
-import { fundsCheck } from './funds'
+import { fundsCheck, fundsProblemsOf } from './funds'
 
 const CHAIN = 'eip155:7331'
 
@@ -27,10 +25,10 @@ function open() {
   }
   const clock = { nowMs: () => state.nowMs, monotonicMs: () => state.nowMs }
   const deps = { store, clock, chains: new Map([[CHAIN, chain]]), substrateChains: new Map() } as unknown as HealthDeps
-  async function causes(scope: CheckScope, checked: object[] = []) {
+  async function causes(scope: CheckScope, checked: object[] = [], previous: object[] = []) {
     const running = [{ id: '0x01', targetChains: [CHAIN], lastGas: {}, checked }] as unknown as Parameters<typeof fundsCheck.plan>[1]
     const [reading] = await fundsCheck.plan(deps, running, scope)
-    return (await reading?.read([]))?.map(({ cause }) => cause)
+    return (await reading?.read(previous))?.map(({ cause }) => cause)
   }
   return { state, chain, causes }
 }
@@ -68,13 +66,18 @@ test.each([
   ['that has refused another’s write', { balance: 300_000n, shortfalls: [['0x02', 300_001n]] }, []],
   ['of the local chain, below the mark', { balance: 99_999n, local: true }, []],
   ['without an account', {}, ['relayer_unfunded']],
-  ['that was low, while its chain is down', { balance: 300_000n, previous: LOW, isDown: true }, LOW],
-])('the problems of a relayer %s', async (_, { balance, previous = [], lastGas, shortfalls, local, isDown }, causes) => {
-  const funds = { balance, lowBalance: 100_000n, gasPrice: 1n, shortfalls: new Map(shortfalls), token: { symbol: 'ETH', decimals: 0 } }
-  vi.spyOn(readFunds, 'readFunds').mockResolvedValue(balance ? funds : null)
-  vi.spyOn(spending, 'describeSpending').mockReturnValue('')
-  const chain = { settings: { id: CHAIN, local }, balanceWei() {}, head: async () => (isDown ? Promise.reject(NODE_DOWN) : {}) }
-  const deps = { clock: { monotonicMs: () => 0 }, chains: new Map([[CHAIN, chain]]), substrateChains: new Map() }
-  const [{ read }] = await fundsCheck.plan(deps, [{ id: '0x01', targetChains: [CHAIN], lastGas: { [CHAIN]: lastGas } }], 'full')
-  expect((await read(previous.map((cause) => ({ cause })))).map(({ cause }) => cause)).toEqual(causes)
+])('the problems of a relayer %s', (_, { balance, previous = [], lastGas, shortfalls, local }, causes) => {
+  const token = { symbol: 'ETH', decimals: 0 }
+  const funds = balance ? { balance, lowBalance: 100_000n, gasPrice: 1n, perDay: 0n, shortfalls: new Map(shortfalls), token } : null
+  const writer = { id: '0x01', lastGas: { [CHAIN]: lastGas } }
+  const known = previous.map((cause) => ({ cause }))
+  expect(fundsProblemsOf({ settings: { id: CHAIN, local } }, funds, writer, known).map(({ cause }) => cause)).toEqual(causes)
+})
+
+test('a relayer that was low stays so while its chain is down', async () => {
+  const { chain, causes } = open()
+  const previous = [{ cause: 'relayer_low' }]
+  expect(await causes('full', [], previous)).toEqual([])
+  chain.head = () => Promise.reject(NODE_DOWN)
+  expect(await causes('full', [], previous)).toEqual(LOW)
 })

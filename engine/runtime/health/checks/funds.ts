@@ -29,7 +29,7 @@ async function readUnlessSufficient(
   const atMs = deps.clock.monotonicMs()
   const last = scope === 'page' && !chain.settings.local ? lastReads.get(chain) : undefined
   const suffices = (funds: RelayerFunds) =>
-    writers.every((one) => !one.checked?.some(({ check }) => check === 'funds') && problemsOf(chain, funds, one, false).length === 0)
+    writers.every((one) => !one.checked?.some(({ check }) => check === 'funds') && fundsProblemsOf(chain, funds, one, []).length === 0)
   if (last && atMs - last.atMs < SUFFICIENT_TTL_MS && suffices(last.funds)) return last.funds
   const funds = await share(chain, scope, () => readFunds(deps, chain))
   if (funds && !(funds instanceof Fault)) lastReads.set(chain, { funds, atMs })
@@ -53,17 +53,18 @@ export const fundsCheck: Check = {
           // An outage is a finding of its own, and a process’s first estimate can take longer than a page waits.
           if (block instanceof Fault || (funds === TIMED_OUT && scope === 'page')) return previous
           if (funds instanceof Fault) throw funds
-          return problemsOf(chain, funds, writer, previous.length > 0)
+          return fundsProblemsOf(chain, funds, writer, previous)
         },
       }))
     }),
 }
 
-function problemsOf(
-  { settings }: Chain | SubstrateChain,
+/** Judges a relayer’s funds for one deployment. `previous` are the problems that this check found last time. */
+export function fundsProblemsOf(
+  { settings }: Pick<Chain | SubstrateChain, 'settings'>,
   funds: RelayerFunds | null,
   writer: DeploymentActivity,
-  wasLow: boolean,
+  previous: readonly Problem[],
 ): Problem[] {
   const { id, name, local } = settings
   const family = familyOf(id)
@@ -83,5 +84,7 @@ function problemsOf(
   }
   const needed = shortfalls.get(writer.id) ?? gasPrice * BigInt(writer.lastGas[id] || MIN_WRITE_GAS[family])
   if (balance < needed) return [{ ...unfunded, ...advice }, low]
-  return !(local && family === 'evm') && balance < (wasLow ? RECOVERY_FACTOR : 1n) * lowBalance ? [low] : []
+  const isLocalEvm = local && family === 'evm'
+  const lowMark = previous.length > 0 ? RECOVERY_FACTOR * lowBalance : lowBalance
+  return !isLocalEvm && balance < lowMark ? [low] : []
 }

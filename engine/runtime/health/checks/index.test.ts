@@ -1,13 +1,10 @@
 import { expect, test, vi } from 'vitest'
-import { CHAINS } from '../../../protocol/delivery/workflows.fixture'
-import * as answers from '../../../protocol/settle/answers/answer-gas'
-import * as warnings from '../../../protocol/settle/answers/answer-gas'
-import * as metering from '../../relayer/metering-of'
+import { CHAINS, catalogue } from '../../../protocol/delivery/workflows.fixture'
+import { payoutBundle, taskOf, termsOf } from '../../member/task.fixture'
 import { NODE_DOWN } from '../../testing/stand-ins.fixture'
 import { accountsCheck } from './accounts'
 import { answerGasCheck } from './answer-gas'
 import { CHAIN_CHECKS, checksOfRequest, PAGE_CHECKS } from './index'
-import * as sources from './load-sources'
 import { reachCheck } from './reach'
 import { skippedEventsCheck } from './skipped-events'
 import { transactionsCheck } from './transactions'
@@ -76,16 +73,13 @@ test('only a request for up to 50 deployments repeats the checks of each', () =>
   expect([Array(50), Array(51), undefined].map(checksOfRequest)).toEqual([PAGE_CHECKS, CHAIN_CHECKS, CHAIN_CHECKS])
 })
 
-test.each([
-  ['whose answers need more gas', {}, ['writer answer_gas_low']],
-  ['whose answers have enough', { warning: null }, []],
-  ['that answers nothing', { count: 0 }, []],
-  ['on the local chain', { local: true }, []],
-])('the problems of a deployment %s', async (_, { warning = {}, count = 1, local }, problems) => {
-  vi.spyOn(sources, 'loadSources').mockResolvedValue({})
-  vi.spyOn(answers, 'answersOn').mockReturnValue(Array(count))
-  vi.spyOn(warnings, 'answerWarningOf').mockReturnValue(warning)
-  vi.spyOn(metering, 'meteringOf').mockResolvedValue({})
-  const store = { fixedGasWriters: async () => [{ id: 'writer', terms: {} }] }
-  expect(await scan(answerGasCheck, store, { chains: new Map([[CHAINS.A, { settings: { local } }]]) })).toEqual(problems)
+test('the gas of answers is measured neither for a deployment that answers nothing, nor on the local chain', async () => {
+  const terms = termsOf(taskOf('named', payoutBundle))
+  const [id] = Object.keys(terms.chains)
+  const store = { fixedGasWriters: async () => [{ id: 'writer', terms }], bundleText: async () => payoutBundle.text }
+  const simulate = vi.fn()
+  const depsOf = (local) => ({ store, catalogue, chains: new Map([[id, { settings: { id, local }, simulate }]]) })
+  expect(await scan(answerGasCheck, store, depsOf(false))).toEqual([])
+  expect(await answerGasCheck.plan(depsOf(true))).toEqual([])
+  expect(simulate).not.toHaveBeenCalled()
 })

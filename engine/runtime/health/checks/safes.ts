@@ -8,6 +8,8 @@ import { accountsOn, readExcesses } from '../../runs/safe/review-running'
 import type { Check, HealthDeps } from './check'
 import { type OnChain, planTargets } from './plan-targets'
 
+type Checked = Pick<OnChain, 'activity' | 'previous'> & { chain: Pick<OnChain['chain'], 'settings'> }
+
 const SETUP_GRACE_MS = 10 * 60_000
 const isSafe = ({ contract }: { contract: string }) => contract === 'safe'
 
@@ -16,7 +18,7 @@ export const safeGrantsCheck: Check = { name: 'safe/grants', title: 'The Safe’
 export const safeExcessCheck: Check = { name: 'safe/limits', title: 'The Safe’s approvals', plan: planTargets(isSafe, checkExcesses) }
 
 /** A version can only be granted once it is signed, so its alert waits for the Safe’s signers, unless runs already fail. */
-function graceOf({ activity, previous }: OnChain, subject: string): Pick<Problem, 'alertMs'> {
+function graceOf({ activity, previous }: Checked, subject: string): Pick<Problem, 'alertMs'> {
   const known = previous.find((one) => one.subject === subject)
   // A known problem keeps its time, or an upgrade would end its open alert.
   return activity.failures ? {} : { alertMs: known ? known.alertMs : activity.changedMs + SETUP_GRACE_MS }
@@ -33,19 +35,24 @@ function describeTestSafe({ key, blocks, message }: GrantFinding): Partial<Probl
 }
 
 async function checkGrants(deps: HealthDeps, on: OnChain): Promise<Problem[]> {
-  const { id: chain, name } = on.chain.settings
-  const found = (await accountsOn(deps, chain, on.bundle.id)).map(async (account) => {
+  const found = (await accountsOn(deps, on.chain.settings.id, on.bundle.id)).map(async (account) => {
     const state = await readGrantState(on.chain, { account, isInUse: true, earlier: [] })
     return compareGrant(account, safeForwarderOf(on.activity.id), state).map((difference) => ({ ...difference, safe: account.safe }))
   })
-  const differences = (await Promise.all(found)).flat()
+  return grantProblemsOf(on, (await Promise.all(found)).flat())
+}
+
+/** Turns the differences between a version and what its Safes have granted into problems. */
+export function grantProblemsOf(on: Checked, differences: readonly (GrantFinding & { safe: string })[]): Problem[] {
+  const { id: chain, name } = on.chain.settings
   const worst = differences.find(({ blocks }) => blocks) ?? differences[0]
   if (!worst) return []
   const cause = worst.blocks ? 'safe_not_granted' : 'safe_allowance_differs'
   const subject = chainSubjectOf(cause, chain)
   const text = `on ${name} ${worst.blocks ? 'does not permit this deployment’s calls' : 'has granted another allowance than the workflow sets'}.`
   const isTest = isTestSafe(on.chain.settings, worst.safe)
-  const isAwaited = on.activity.version > 1 ? worst.key !== 'revoked' : worst.key === 'missing' || (isTest && worst.key === 'invalid')
+  const lacksFirstGrant = worst.key === 'missing' || (isTest && worst.key === 'invalid')
+  const isAwaited = on.activity.version > 1 ? worst.key !== 'revoked' : lacksFirstGrant
   const detail = [...differences.map(({ message }) => message), worst.remedy].join(' ')
   const problem: Problem = { cause, subject, chain, message: `The Safe ${worst.safe} ${text}`, headline: `The Safe ${text}`, detail }
   // A revoked job’s allowances are not compared, which must not count as their recovery.
@@ -71,8 +78,12 @@ const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy'>> = 
 }
 
 async function checkExcesses(deps: HealthDeps, on: OnChain): Promise<Problem[]> {
+  return excessProblemsOf(on, await readExcesses(deps, on.chain, on))
+}
+
+/** Turns what a version’s Safes permit beyond its needs into one problem for each kind. */
+export function excessProblemsOf(on: Checked, findings: Awaited<ReturnType<typeof readExcesses>>): Problem[] {
   const { id: chain, name } = on.chain.settings
-  const findings = await readExcesses(deps, on.chain, on)
   return Object.entries(EXCESSES).flatMap(([kind, texts]): Problem[] => {
     const own = findings.filter(({ key }) => key.startsWith(kind))
     if (!own[0]) return []

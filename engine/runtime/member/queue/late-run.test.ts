@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { nextAttemptKey } from '../../../protocol/chain-watch/event-retry'
 import { runIdOf } from '../../../protocol/observe/witness'
+import { paysPayday } from '../../../protocol/paydays/late-run'
 import { scheduledKey, triggerOf } from '../../../protocol/schedule/due'
-import { ACCEPTED, catalogue, NOW_MS, nodeDeps, STRANGER, verdictOf } from '../fake-deps.fixture'
-import { actOf, OWNER, payoutBundle, signAct, taskOf, withRun } from '../task.fixture'
+import { attestAsMember } from '../attest'
+import { ACCEPTED, catalogue, NOW_MS, nodeDeps, STRANGER, verdictOf, word } from '../fake-deps.fixture'
+import { actOf, OWNER, payoutBundle, proposalOf, signAct, taskOf, withRun } from '../task.fixture'
 import { verifyTask } from '../verify-task'
 
 const task = taskOf('named', payoutBundle)
@@ -26,4 +28,25 @@ test.each([
   const input = triggerOf(payoutBundle.content, catalogue).input(inputMs)
   const late = withRun(task, { triggerKey: nextAttemptKey(key), input, act: signAct({ ...act, ...change }) })
   expect(await verdictOf(verifyTask(late, nodeDeps()))).toBe(verdict)
+})
+
+test('a member signs the late run of a payday only if it has signed no call of an earlier attempt', async () => {
+  const input = triggerOf(payoutBundle.content, catalogue).input(paydayMs)
+  const late = withRun(task, { triggerKey: nextAttemptKey(key), input, act: signAct(act) })
+  const attest = (deps) => verdictOf(attestAsMember(late, proposalOf(late), deps))
+  expect(await attest(nodeDeps())).toBe(ACCEPTED)
+
+  const deps = nodeDeps()
+  await deps.journal.sign(missed.run, task.worker.address, word('set'), [{ slot: 0 }])
+  expect(await attest(deps)).toBe(`This worker has signed the same payday in run ${missed.run}.`)
+  expect((await deps.journal.sign(late.run.id, task.worker.address, word('set'), [])).standing).toEqual([])
+})
+
+test('the retry of an event is no late run, although it has the same slot', () => {
+  expect(
+    [
+      { ...act, paydayMs: 0 },
+      { ...act, paydayMs: undefined },
+    ].map(paysPayday),
+  ).toEqual([true, false])
 })

@@ -1,10 +1,11 @@
-import { keccak256 } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { concatHex, encodeFunctionData, keccak256, pad } from 'viem'
+import { expect, test } from 'vitest'
+import { anchorAbi } from '../../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { digestOfReport, withBigints } from '../../../protocol/attest/families'
 import { retryKey } from '../../../protocol/attest/retry'
 import { pinOf } from '../../../protocol/deploy/approvers/key-changes'
-import * as comparison from '../../runs/results/compare-call'
+import { DELIVERY_SELECTORS } from '../../../protocol/settle/delivery-event'
 import { NO_DRAW } from '../../runs/state'
 import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { messageGraph } from '../../testing/webhook.fixture'
@@ -131,8 +132,12 @@ test('a member observes a retry only once a final block shows that the old repor
   expect(await observeWith(used)).toMatch(/^retry_refused/)
   expect(await observeWith(used, declared)).toBe(ACCEPTED)
   expect(await observeWith(used, withRun(retry, { act: { ...signAct(act), act: declared.run.act.act } }))).toMatch(/signature/)
-  vi.spyOn(comparison, 'compareEvmCall').mockResolvedValue({ verdict: 'same' })
-  expect(await observeWith(used, declared)).toBe('The old report was delivered.')
+
+  const { id } = named.deployment
+  const redelivered = { topics: [DELIVERY_SELECTORS[1], id, lost.run], data: concatHex([pad('0x00'), pad(RECEIVER)]), hash: word('hash') }
+  const args = [id, lost.run, lost.slot, RECEIVER, 77_000, BigInt(EXPIRY_MS), input.payload]
+  const transaction = async () => ({ to: ANCHOR_ADDRESS, data: encodeFunctionData({ abi: anchorAbi, functionName: 'redeliver', args }) })
+  expect(await observeWith({ ...used, logs: async () => [redelivered], transaction }, declared)).toBe('The old report was delivered.')
 })
 
 test('a member refuses a retry of a report on a chain that it cannot read', async () => {
