@@ -5,9 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { feedGraph } from '../../runtime/testing/installation.fixture'
-import * as deploying from '../deploying/deploy-workflow'
-import * as keys from '../deploying/read-key'
-import { command } from './deploy'
+import { command, harmPolicyOf } from './deploy'
 
 it('prints the compiler’s warnings even if the deployment cannot be planned', async () => {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-deploy-'))
@@ -32,12 +30,7 @@ it.each([
   [['--strict', '--dry-run'], []],
   [['--abandon-feeds'], ['mayAbandonFeeds']],
   [['--discard-state'], ['mayDiscardState']],
-])('with %j, judges harm by the policy %j', async (args, allowed) => {
-  vi.spyOn(console, 'error').mockReturnValue()
-  vi.spyOn(keys, 'readKey').mockResolvedValue({ owner: '0x01', address: '0x01' })
-  const deploy = vi.spyOn(deploying, 'deployWorkflow').mockRejectedValue(new Error('Stopped.'))
-  const file = 'public/templates/eth-usd-demo.json'
-  await expect(command.run([file, '--url', 'https://phat.invalid', '--key-file', 'key', '--json', ...args])).rejects.toThrow('Stopped.')
-  const [, { mayDiscardState }, { policy }] = deploy.mock.calls[0]
-  expect([Object.keys(policy).filter((name) => policy[name]), mayDiscardState]).toEqual([allowed, policy.mayDiscardState])
+])('with %j, judges harm by the policy %j', (args, allowed) => {
+  const policy = harmPolicyOf(Object.fromEntries(args.map((flag) => [flag.slice(2), true])))
+  expect(Object.keys(policy).filter((name) => policy[name])).toEqual(allowed)
 })

@@ -152,9 +152,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     let diagnostics = found
     let isPlanned = false
     const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
-    // A dry run’s exit code depends only on its rehearsal, because pipelines rely on that.
-    const isStrict = values.strict && !isDryRun
-    const policy = { mayAbandonFeeds: values['abandon-feeds'], mayDiscardState: values['discard-state'], isStrict }
+    const policy = harmPolicyOf(values)
     const result = await deployWorkflow(
       remote.client,
       {
@@ -230,4 +228,9 @@ async function compileFile(
   const result = compile(graph, catalogue, { deploying: true })
   const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }
+}
+
+/** Returns which harm the flags accept. A dry run is never strict: its exit code depends only on its rehearsal, because pipelines rely on that. */
+export function harmPolicyOf(flags: Record<'strict' | 'dry-run' | 'abandon-feeds' | 'discard-state', boolean>) {
+  return { mayAbandonFeeds: flags['abandon-feeds'], mayDiscardState: flags['discard-state'], isStrict: flags.strict && !flags['dry-run'] }
 }

@@ -10,7 +10,7 @@ import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { openSubstrateAccounts } from '../../host/start/substrate-accounts'
 import type { Chain, SubstrateChain } from '../../interfaces'
 import { describeSpending } from '../../protocol/settle/funding'
-import { readFunds } from '../../runtime/relayer/funds/read-funds'
+import { type RelayerFunds, readFunds } from '../../runtime/relayer/funds/read-funds'
 import { planWithdrawal, type SignedWithdrawal, signWithdrawal, type Withdrawal } from '../../runtime/relayer/withdraw'
 import { type Command, EXIT, UsageError } from '../command'
 import { listSubstrateFunds, withdrawOnSubstrate } from '../funds-substrate'
@@ -125,26 +125,34 @@ async function list(store: Store, gasAccounts: readonly GasAccount[], substrateA
     `  ${role.padEnd(8)}  ${address}  ${balanceWei === null ? problem : formatEther(BigInt(balanceWei))}`,
   ])
   const substrate = await listSubstrateFunds(substrateAccounts)
-  const relayers = [
-    ...gasAccounts.filter(({ role }) => role === 'relayer'),
-    ...substrateAccounts.filter(({ chain }) => chain.settings.isWritable),
-  ]
-  const { advice, estimates } = await estimate(store, relayers)
+  const { advice, estimates } = await estimate(store, writingRelayersOf(gasAccounts, substrateAccounts))
   return {
     outputText: [...lines, ...substrate.lines, ...advice].join('\n'),
     outputJson: { accounts, substrateAccounts: substrate.accounts, estimates },
   }
 }
 
+/** Returns the accounts that pay for writes. */
+export const writingRelayersOf = (gasAccounts: readonly GasAccount[], substrateAccounts: SubstrateAccounts) => [
+  ...gasAccounts.filter(({ role }) => role === 'relayer'),
+  ...substrateAccounts.filter(({ chain }) => chain.settings.isWritable),
+]
+
 async function estimate(store: Store, relayers: readonly { chain: Chain | SubstrateChain }[]) {
   const deps = { store, clock: systemClock, catalogue: await loadWholeCatalogue() }
   const results = await Promise.all(relayers.map(({ chain }) => readFunds(deps, chain).catch(Fault.from)))
+  const names = relayers.map(({ chain }) => chain.settings.name)
+  return describeEstimates(names, results)
+}
+
+/** Says how long each relayer’s funds last, as text and as JSON. `names` are those of their chains, in the same order. */
+export function describeEstimates(names: readonly string[], results: readonly (RelayerFunds | Fault | null)[]) {
   const advice = results.flatMap((funds, at) => {
     const sentences =
       funds instanceof Fault
         ? ['There is no estimate.', funds.message]
         : [funds && describeSpending(funds), funds?.toSend && funds.howToFund]
-    return sentences.some(Boolean) ? `\n${relayers[at]?.chain.settings.name}: ${sentences.filter(Boolean).join(' ')}` : []
+    return sentences.some(Boolean) ? `\n${names[at]}: ${sentences.filter(Boolean).join(' ')}` : []
   })
   const estimates = results
     .flatMap((funds) => (funds instanceof Fault ? [] : (funds ?? [])))

@@ -1,8 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
-import * as address from '../../workflow/source/address'
-import { readListValues } from './current-values'
-import * as fetching from './fetch-response'
+import { listValuesOf, planComparison, readListValues } from './current-values'
 
 const market = (name: string) => ({ kind: 'market', name, exchange: 'kraken', pair: 'TKN/USD', maxAgeMs: 60_000 })
 const rate = {
@@ -15,21 +13,12 @@ const rate = {
   isRate: true,
 }
 
-function read(sources: object[], except: number, notes: object) {
-  vi.spyOn(address, 'wireQuotePrices').mockImplementation((graph) => graph)
-  const trace = vi.spyOn(fetching, 'traceUpTo').mockImplementation(async () => {
-    if (notes instanceof Fault) throw notes
-    return { traces: new Map([['list', { notes }]]) }
-  })
-  const node = { id: 'list', config: { sources, minSources: 3, outliers: '3', spreadLimit: '5' } }
-  return { trace, values: readListValues({ nodes: [node] }, node, {}, except) }
-}
-
-test('the other valid entries are read without limits, and rates are compared apart from prices', async () => {
+test('the other valid entries are read without limits, and rates are compared apart from prices', () => {
   const others = [market('B'), market('C'), rate]
-  const { trace, values } = read([{ kind: 'broken' }, market('A'), ...others], 1, { B: '2', C: 'http_status', 'Vault rate': '1.1' })
-  const { of, notes } = await values
-  expect(trace.mock.calls[0][0].nodes[0].config).toEqual({
+  const sources = [{ kind: 'broken' }, market('A'), ...others]
+  const { entries, config } = planComparison({ sources, minSources: 3, outliers: '3', spreadLimit: '5' }, 1)
+  const { of, notes } = listValuesOf(entries, { B: '2', C: 'http_status', 'Vault rate': '1.1' })
+  expect(config).toEqual({
     sources: others,
     minSources: 1,
     maxSpreadAbs: expect.stringMatching(/^10{20,}$/),
@@ -39,10 +28,14 @@ test('the other valid entries are read without limits, and rates are compared ap
   expect(notes).toEqual(['C could not be read for a comparison (http_status).'])
 })
 
-test.each([
-  ['no other entry', [market('A')], []],
-  ['a run that fails', [market('A'), market('B')], [expect.stringContaining('(http_timeout)')]],
-])('%s gives no values', async (_, sources, expected) => {
-  const { of, notes } = await read(sources, 0, new Fault('http_timeout', 'It timed out.', { remedy: '' })).values
-  expect([of(false), notes]).toEqual([[], expected])
+test('a list without another entry gives no values, and is not run', async () => {
+  const node = { id: 'list', config: { sources: [market('A')] } }
+  const network = vi.fn()
+  const { of, notes } = await readListValues({ nodes: [node] }, node, { network }, 0)
+  expect([of(false), notes, network.mock.calls]).toEqual([[], [], []])
+})
+
+test('a run that fails gives no values', () => {
+  const { of, notes } = listValuesOf([market('B')], new Fault('http_timeout', 'It timed out.', { remedy: '' }))
+  expect([of(false), notes]).toEqual([[], [expect.stringContaining('(http_timeout)')]])
 })

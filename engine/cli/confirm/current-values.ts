@@ -1,6 +1,7 @@
 import { Fault, isDecimal } from '../../../bricks/kit'
 import { isRateEntry, noteKeyOfEntry } from '../../../bricks/kit/sources/entry-traits'
 import { type SourceEntry, sourceEntrySchema } from '../../../bricks/kit/sources/schema'
+import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import { wireQuotePrices } from '../../workflow/source/address'
@@ -31,18 +32,28 @@ export async function readListValues(
   { network, catalogue }: { network: Network; catalogue: Catalogue },
   except?: number,
 ): Promise<ListValues> {
-  const all = entriesIn(node.config)
-  const entries = all.flatMap((entry, at) => (entry && at !== except ? entry : []))
+  const { entries, config } = planComparison(node.config, except)
   if (entries.length === 0) return NO_VALUES
-  // With the widest spread, each entry notes its value instead of a disagreement.
-  const { outliers: _, spreadLimit: __, ...settings } = node.config
-  const sources = Array.isArray(settings.sources) ? settings.sources.filter((_, at) => all[at] && at !== except) : []
-  const config = { ...settings, sources, minSources: 1, maxSpreadAbs: `1${'0'.repeat(30)}` }
   const alone = { ...graph, nodes: graph.nodes.map((each) => (each.id === node.id ? { ...each, config } : each)) }
   const notes = await traceUpTo(wireQuotePrices(alone, node.id, catalogue), node.id, network).then(
     ({ traces }) => traces.get(node.id)?.notes,
     (error: unknown) => Fault.from(error),
   )
+  return listValuesOf(entries, notes)
+}
+
+/** Returns the valid entries other than the one at `except`, and the settings that read them without limits. */
+export function planComparison(given: GraphNode['config'], except?: number) {
+  const all = entriesIn(given)
+  const entries = all.flatMap((entry, at) => (entry && at !== except ? entry : []))
+  // With the widest spread, each entry notes its value instead of a disagreement.
+  const { outliers: _, spreadLimit: __, ...settings } = given
+  const sources = Array.isArray(settings.sources) ? settings.sources.filter((_, at) => all[at] && at !== except) : []
+  return { entries, config: { ...settings, sources, minSources: 1, maxSpreadAbs: `1${'0'.repeat(30)}` } }
+}
+
+/** Reads the entries’ values from the notes of their brick’s run, or reports the fault of that run. */
+export function listValuesOf(entries: SourceEntry[], notes: StepTrace['notes'] | Fault | undefined): ListValues {
   if (notes instanceof Fault) return { ...NO_VALUES, notes: [`The other sources could not be read for a comparison (${notes.code}).`] }
   const values = entries.map((entry) => ({ entry, name: entry.name, value: notes?.[noteKeyOfEntry(entry, entries)] }))
   return {

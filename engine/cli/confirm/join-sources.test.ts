@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
@@ -12,7 +13,7 @@ import { readArguments } from './read-arguments'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'join-sources-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-const ADDRESS = `eip155:1:0x${'a'.repeat(40)}`
+const ADDRESS = `eip155:7001:0x${'a'.repeat(40)}`
 const API = 'https://api.invalid/price'
 
 /** Draws a feed from saved responses. Each source is its price and its flags. */
@@ -81,8 +82,11 @@ test.each([
   [[API, '--currency', 'USD'], '--currency needs a workflow'],
   [[API, '--rpc', API, '--http-replay', 'file'], '--rpc cannot be combined'],
 ])('the arguments %j are refused before any request', async (args, message) => {
-  vi.spyOn(await import('../../sdk/run/sources'), 'withSources').mockRejectedValue(new Error('A request was made.'))
+  const connect = vi.spyOn(Socket.prototype, 'connect').mockImplementation(() => {
+    throw new Error('A request was made.')
+  })
   await expect(command.run(args)).rejects.toThrow(message)
+  expect(connect).not.toHaveBeenCalled()
 })
 
 const address = { candidates: [], questions: [], optionalQuestions: [] }

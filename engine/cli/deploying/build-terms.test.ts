@@ -2,10 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { zeroAddress } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { initialForm, readTerms } from '@/app/_editor/deploy/deploy-form'
 import { bricks } from '../../../bricks'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
+import { OWNER, signAct } from '../../runtime/member/task.fixture'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../workflow/compile/catalogue'
 import { compile } from '../../workflow/compile/compile'
@@ -13,7 +15,6 @@ import { pack } from '../../workflow/graph/custom/custom.fixture'
 import { type Graph, graphSchema } from '../../workflow/graph/graph'
 import { buildTerms, type TermsInput } from './build-terms'
 import { loadCallGas } from './call-gas'
-import * as deployments from './find-deployment'
 import { formatChange, listChanges } from './list-changes'
 import { readRename, readTermsOverrides, TERMS_OPTIONS } from './options'
 import { planDeployment, suggestGroups } from './plan-deployment'
@@ -213,18 +214,21 @@ test('the gas of calls is worked out for an answer, even if no chain asks for it
 
 /** Plans an upgrade of the feed that runs with `running`, on an installation whose quote has these fields. */
 async function planUpgrade(running: DeploymentTerms, args: string[], fields = {}, graph = feed.graph) {
-  vi.spyOn(deployments, 'findDeployment').mockResolvedValue({ id: owner })
-  const version = { name: 'Feed', bundle: feed.bundle, terms: running, signedAct: { act: { owner } }, keyChanges: [] }
-  vi.spyOn(deployments, 'runningVersion').mockResolvedValue(version)
+  const text = { version: 3, name: 'Feed', address: OWNER }
+  const act = { action: 'deploy', instance: 'here', owner: OWNER, nonce: 1, expiryMs: 60_000, text, founders: [ADDRESS], terms: running }
+  const id = deploymentIdOf(act)
+  const deployment = { id, owner: OWNER, version: 1, versions: [{ n: 1, signed: signAct(act) }], bundle: feed.bundle.text }
   const quoted = { bundleId: feed.bundle.id, instance: 'here', owner: { balancePha: 1e6 }, stateVersion: 3, warnings: [], ...fields }
   const client = {
-    getOwner: async () => ({ nextNonce: 1, nowMs: 0 }),
+    getOwner: async () => ({ nextNonce: 2, nowMs: 0 }),
+    getDeployment: async () => deployment,
     listChains: async () => ({ chains: [local] }),
     quote: async ({ body }) => (body.calls ? { ...quoted, warnings: [] } : quoted),
     dryRun: async () => ({ report: { slots: [] } }),
   }
   const choices = readTermsOverrides(parseArgs({ args, options: TERMS_OPTIONS }).values)
-  return planDeployment(client, { graph, bundle: feed.bundle, account: { owner: ADDRESS, address: ADDRESS }, choices, renames: [] })
+  const account = { owner: OWNER, address: OWNER }
+  return planDeployment(client, { graph, bundle: feed.bundle, account, choices, renames: [], deploymentId: id })
 }
 const onNodes = ['--operator', `Ada=${ADDRESS}`]
 

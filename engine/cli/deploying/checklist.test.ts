@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import * as remote from '../remote'
+import { serveReplies } from '../remote.fixture'
 import { runChecklist, warnOfPlainChannel } from './checklist'
 import { readConsumerOption } from './read-consumer'
 
@@ -29,7 +29,7 @@ test.each(['bank', 'own,max-age=soon', 'own,max-age=1h or 2h', 'own,decimals=', 
 
 test('an item that is not checked yet is named, and does not change the exit code', async () => {
   const items = [{ id: 'sources', state: 'done', isUnchecked: true, summary: 'It is not known yet.', findings: [], waiver: null }]
-  vi.spyOn(remote, 'connect').mockReturnValue({ client: { getChecklist: async () => ({ items }) } })
+  serveReplies({ getChecklist: { items } })
   const printed = vi.spyOn(console, 'log').mockImplementation(() => {})
   expect(await runChecklist(`0x${'1'.repeat(64)}`, { json: false })).toBe(0)
   expect(printed.mock.calls.join('\n')).toMatch(/^pending sources .*Nothing is open. Not checked yet: sources.$/s)

@@ -1,4 +1,5 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
+import { serveCollateral } from '../../adapters/intel/services.fixture'
 import {
   bootEvents,
   createTestVendor,
@@ -7,19 +8,18 @@ import {
   TEST_PROGRAM,
   type VendorOptions,
 } from '../../adapters/intel/test-vendor.fixture'
-import * as quotes from '../../adapters/intel/verify-quote'
-import * as sources from './collateral-source'
+import { trustRoot } from '../../adapters/intel/trust-root.fixture'
 import { verifyOperators } from './verify-operators'
 
 const OPERATOR = { name: 'North', address: `0x${'22'.repeat(20)}` } as const
 
 /** Verifies an operator with the real verifier, which trusts a test vendor’s root in place of Intel’s. */
-function verify(options: VendorOptions & QuoteOptions) {
+async function verify(options: VendorOptions & QuoteOptions) {
   const vendor = createTestVendor(Date.now(), options)
-  const verifier = quotes.createQuoteVerifier(vendor.root)
-  vi.spyOn(quotes, 'createQuoteVerifier').mockReturnValue(verifier)
-  vi.spyOn(sources, 'openCollateral').mockResolvedValue(async () => vendor.collateral)
-  return verifyOperators((address) => vendor.claim(address, options), [OPERATOR], TEST_POLICY, [])
+  trustRoot(vendor.root)
+  const service = await serveCollateral(() => vendor.collateral)
+  onTestFinished(() => service.close())
+  return verifyOperators((address) => vendor.claim(address, options), [OPERATOR], TEST_POLICY, [service.origin])
 }
 
 test('an operator whose machine is up to date and meets the policy is accepted', async () => {

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { UsageError } from '../../cli/command'
 import { addressChoicesSchema, selectorOf } from '../../cli/confirm/address/choices'
 import { assumptionsIn } from '../../cli/confirm/address/print-address'
-import { type AddressSource, describeLimits, selectedIn } from '../../cli/confirm/address/review-address'
+import { type AddressSource, describeLimits, selectedIn, selectedWarningsIn } from '../../cli/confirm/address/review-address'
 import type { Network } from '../../cli/confirm/fetch-response'
 import { type Destination, findSourcesBrick, joinSources } from '../../cli/confirm/join-sources'
 import { loadWholeCatalogue } from '../../host/start/load-catalogue'
@@ -67,11 +67,7 @@ async function confirm(source: AddressSource, to: Destination, options: ConfirmA
       ...selected.map(({ entry }) => `${entry.name}: ${describeLimits(entry)}.`),
       ...notes,
     ],
-    doubts: [
-      ...review.doubts,
-      ...selected.flatMap(({ entry, warnings }) => warnings.map((each) => `${entry.name}: ${each}`)),
-      ...review.notes,
-    ],
+    doubts: [...review.doubts, ...selectedWarningsIn(review), ...review.notes],
     warnings,
   }
 }

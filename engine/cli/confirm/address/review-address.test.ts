@@ -1,12 +1,10 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { loadWholeCatalogue } from '../../../host/start/load-catalogue'
-import { confirmAddress } from '../../../sdk'
-import * as sdkSources from '../../../sdk/run/sources'
 import { feedOf } from '../../../workflow/compile/feed-names/feeds.fixture'
 import { reviewAddresses } from './confirm-addresses'
 import { confirmContractAgain } from './confirm-again'
 import { readAddressSource } from './flags'
-import { askAboutMix, reviewAddress, selectedIn, withDistanceDoubts } from './review-address'
+import { askAboutMix, reviewAddress, selectedIn, selectedWarningsIn, withDistanceDoubts } from './review-address'
 
 const chain = 'eip155:1'
 const addressOf = (digit: string) => `0x${digit.repeat(40)}`
@@ -165,13 +163,7 @@ test('a feed that publishes a rate stays a rate when it is confirmed again', asy
   expect((await confirmAgain({ ...feed, isRate: true }, feed)).stored).toMatchObject([{ isRate: true }])
 })
 
-test('the SDK returns a workflow only if nothing is open, and passes on the selected sources’ warnings', async () => {
-  const probe = vi.spyOn(sdkSources, 'withSources')
-  const confirm = (...candidates) => {
-    probe.mockResolvedValue(resultOf(candidates))
-    return confirmAddress({ chain, address: addressOf('a') }, {}, { nowMs: 0 })
-  }
-  expect(await confirm(candidateOf(pool), candidateOf(rate))).toMatchObject({ ok: false, questions: [{ choice: 'lowerOfBoth' }] })
-  const confirmed = await confirm(candidateOf(pool, { warnings: ['Thin.'] }), candidateOf(rate, { isSelected: false, warnings: ['Old.'] }))
-  expect(confirmed).toMatchObject({ ok: true, settings: { sources: [pool] }, doubts: ['Pool: Thin.'] })
+test('only the warnings of the selected sources are passed on', () => {
+  const candidates = [candidateOf(pool, { warnings: ['Thin.'] }), candidateOf(rate, { isSelected: false, warnings: ['Old.'] })]
+  expect(selectedWarningsIn(resultOf(candidates))).toEqual(['Pool: Thin.'])
 })

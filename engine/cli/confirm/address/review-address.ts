@@ -134,3 +134,7 @@ export function describeLimits(entry: PriceEntry): string {
   const average = entry.kind === 'pool' ? `the average of ${formatDuration(entry.windowMs)}` : 'the pool’s moving average'
   return `It gives ${average}, and is too thin if less than ${entry.minDepth} ${entry.quoteToken.symbol} moves it by 2 %${growth && `. ${growth}`}`
 }
+
+/** Returns the warnings of the selected sources, each after its source’s name. */
+export const selectedWarningsIn = (review: Parameters<typeof selectedIn>[0]): string[] =>
+  selectedIn(review).flatMap(({ entry, warnings }) => warnings.map((each) => `${entry.name}: ${each}`))
