@@ -4,17 +4,20 @@
 import { Fault } from '../../../bricks/kit'
 import type { PaydayCheck, Paydays } from '../../adapters/prisma/store'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
+import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { stopReasonOf } from '../../protocol/attest/tail-result'
 import { runIdOf } from '../../protocol/observe/witness'
 import { hasTimeCondition, owedWritesOf } from '../../protocol/paydays/owed-writes'
 import { triggerOf } from '../../protocol/schedule/due'
 import { paydayWorkOf } from '../../protocol/settle/safe-batch/item-keys'
+import type { BundleContent } from '../../workflow/bundle/bundle'
+import type { Catalogue } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import { mapConcurrent } from '../async/map-concurrent'
 import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
-import { isPrepared, loadVersion } from '../runs/load'
+import { isPrepared, type LoadedRun, loadVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { type LoadedPayday, loadPayday, type Payment } from './load-payday'
 import { describeMissedPayday } from './payday-item'
@@ -53,7 +56,7 @@ export async function checkPaydays(deps: RuntimeDeps, signal?: AbortSignal): Pro
 }
 
 async function checkRow(deps: RuntimeDeps, row: Paydays, problems: Map<string, string>): Promise<void> {
-  const parts = row.run && row.fromMs === row.untilMs ? [row] : await splitRange(deps, row)
+  const parts = row.run && row.fromMs === row.untilMs ? [row] : await loadOwedTimes(deps, row)
   if (row.fromMs !== row.untilMs || parts.length === 0) return deps.store.splitPaydays(row, parts)
   const payday = await loadPayday(deps, row)
   const { unpaid = [], ...check } = await judgePayday(deps, payday, row, problems)
@@ -61,12 +64,20 @@ async function checkRow(deps: RuntimeDeps, row: Paydays, problems: Map<string, s
   await recordMissedPayday(deps, payday, check, unpaid)
 }
 
+async function loadOwedTimes(deps: RuntimeDeps, row: Paydays) {
+  const { bundle } = await loadVersion(deps, row.deployment, row.version)
+  return splitRange(deps, bundle.content, row)
+}
+
 /** Returns the first owed times of a range, followed by the rest of it. */
-async function splitRange(deps: RuntimeDeps, { deployment, version, fromMs, untilMs, cause }: Paydays) {
-  const { content } = (await loadVersion(deps, deployment, version)).bundle
-  const [writes, trigger] = [owedWritesOf(content, deps.catalogue), triggerOf(content, deps.catalogue, deployment)]
+export function splitRange(
+  { catalogue, gaps }: Pick<RuntimeDeps, 'catalogue' | 'gaps'>,
+  content: BundleContent,
+  { deployment, fromMs, untilMs, cause }: Paydays,
+) {
+  const [writes, trigger] = [owedWritesOf(content, catalogue), triggerOf(content, catalogue, deployment)]
   // After a restore, times that look like downtime or a pause may have had runs that failed.
-  const isRestored = deps.gaps?.some((gap) => fromMs <= gap.toMs && untilMs >= gap.fromMs)
+  const isRestored = gaps?.some((gap) => fromMs <= gap.toMs && untilMs >= gap.fromMs)
   const isLeftOut = !isRestored && (cause === 'pause' || (cause === 'downtime' && trigger?.missed === 'skip'))
   if (!trigger || !writes.some(({ isDeclared }) => isDeclared || !isLeftOut)) return []
   const parts: Pick<Paydays, 'fromMs' | 'untilMs'>[] = []
@@ -77,8 +88,11 @@ async function splitRange(deps: RuntimeDeps, { deployment, version, fromMs, unti
   return parts
 }
 
-/** `problems` has the chains that have failed in this pass, so that each costs one timeout. */
-async function judgePayday(
+/**
+ * Decides whether a payday is closed, watched or missed. `problems` has the chains that have failed in this pass, so that each costs one
+ * timeout.
+ */
+export async function judgePayday(
   deps: RuntimeDeps,
   payday: LoadedPayday,
   { cause }: Paydays,
@@ -118,21 +132,36 @@ async function judgePayday(
   return { run, work, checkMs, unpaid, missed: await describeMissedPayday(deps, payday, { cause, unpaid, problem }) }
 }
 
+type RunResult = 'handled' | 'not_due' | false
+
 /** Whether a payday’s run has delivered a payment, has an item for its call, or has a quorum for the result that it is not due. */
-async function resultOfRun(deps: RuntimeDeps, payday: LoadedPayday, { node, slot }: Payment): Promise<'handled' | 'not_due' | false> {
+async function resultOfRun(deps: RuntimeDeps, payday: LoadedPayday, { node, slot }: Payment): Promise<RunResult> {
   const { store, catalogue } = deps
   const loaded = payday.run && { ...payday, run: payday.run }
   if (!loaded) return false
   if (await store.itemState(loaded.run.id, slot)) return 'handled'
   if (!isPrepared(loaded)) return false
-  const { id, status, act, prepared } = loaded.run
-  if ((await store.attestations(id)).filter((one) => one.slot === OUTCOME_SLOT).length < prepared.committee.q) return false
-  const { reports, traces, code } = await outcomeOf(deps, loaded)
+  const { id, prepared } = loaded.run
+  if (!hasOutcomeQuorum(await store.attestations(id), prepared.committee.q)) return false
+  return resultOfOutcome(loaded, await outcomeOf(deps, loaded), node, catalogue)
+}
+
+/** Whether `quorum` members have signed a run’s outcome. */
+export const hasOutcomeQuorum = (attestations: readonly { slot: number }[], quorum: number): boolean =>
+  attestations.filter(({ slot }) => slot === OUTCOME_SLOT).length >= quorum
+
+/** Whether the outcome that a quorum has signed settles the payment of the step `node`, or shows that it is not due. */
+export function resultOfOutcome(
+  { run: { status, act }, bundle }: Pick<LoadedRun, 'run' | 'bundle'>,
+  { reports, traces, code }: TailResult,
+  node: string,
+  catalogue: Catalogue,
+): RunResult {
   if (reports.some((report) => report.node === node)) return status === 'settled' && 'handled'
   const trace = ownEntryOf(traces, node)
   // The owner has asked a late run to pay. Its sources may no longer show what was due, so it cannot close the payday unpaid.
   if (act || trace?.state !== 'skipped') return false
   const isStoppedByFault =
-    stopReasonOf(loaded.bundle.content.plan.steps, traces, catalogue) !== undefined && Object.values(traces).some(({ fault }) => fault)
+    stopReasonOf(bundle.content.plan.steps, traces, catalogue) !== undefined && Object.values(traces).some(({ fault }) => fault)
   return (trace.isNothingDue ?? (code === undefined && !trace.because && !isStoppedByFault)) && 'not_due'
 }

@@ -1,37 +1,43 @@
-import { expect, test, vi } from 'vitest'
+import { decodeFunctionData } from 'viem'
+import { expect, test } from 'vitest'
+import { anchorAbi } from '../../contracts/abi.gen'
+import { SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import { retryKey } from '../../protocol/attest/retry'
 import { nextAttemptKey } from '../../protocol/chain-watch/event-retry'
 import { runIdOf } from '../../protocol/observe/witness'
-import * as delivery from '../runs/evm-delivery'
-import * as readModule from '../runs/safe/read-module'
-import * as targets from '../runs/targets'
+import { chainWithModule, DONE } from '../runs/safe/module.fixture'
+import { secondGeneration } from '../testing/second-generation.fixture'
 import { idOf } from '../testing/stand-ins.fixture'
 import { readPayment } from './read-payment'
+import { RENT_CHAIN, rentBundle } from './rent.fixture'
 
 const [DEPLOYMENT, KEY] = [idOf(1), 'cron:100']
 const [OWN, LATE] = [KEY, nextAttemptKey(KEY)].map((key) => runIdOf(DEPLOYMENT, key))
 const RETRY = runIdOf(DEPLOYMENT, retryKey({ run: OWN, slot: 0 }))
+const bundle = rentBundle()
+const [{ account }] = bundle.content.settlements
+const terms = { ...secondGeneration(), validityMs: 10, targets: { pay: [{ chain: RENT_CHAIN, contract: 'safe' }] } }
 
 /** Reads a payment that was due at time 100, and whose reports are valid for 10 ms. */
 function read({ items, paidBy, agreedMs, lostUntilMs = 0, finalMs = 105, headMs = 1_000 }) {
-  vi.spyOn(targets, 'resolveTargets').mockReturnValue({ pay: [{}] })
-  vi.spyOn(readModule, 'readItems').mockResolvedValue({ items })
-  vi.spyOn(delivery, 'isDeliveredOnEvm').mockImplementation(async (_chain, { run }) => run === paidBy)
-  const chain = { final: async () => ({ timeMs: finalMs }), head: async () => ({ timeMs: headMs }) }
+  const module = chainWithModule({ records: items?.map((record, at) => [idOf(at), record]) })
+  const statusOf = (data) => idOf(decodeFunctionData({ abi: anchorAbi, data }).args[1] === paidBy ? 1 : 0)
+  const chain = {
+    settings: { id: RENT_CHAIN },
+    call: async (request) => (request.to === SAFE_CALLS_ADDRESS ? module.call(request) : statusOf(request.data)),
+    final: items ? module.final : async () => ({ timeMs: finalMs }),
+    head: async () => ({ timeMs: headMs }),
+  }
   const store = { lostUntilMs: async () => lostUntilMs, agreement: async () => ({ nowMs: agreedMs }) }
-  const version = { bundle: { content: { settlements: [] } }, terms: { validityMs: 10 }, deployment: { id: DEPLOYMENT } }
+  const version = { bundle, terms, deployment: { id: DEPLOYMENT } }
   return readPayment(
-    { store, chains: new Map([['eip155:1', chain]]), clock: { nowMs: () => 0 } },
+    { store, chains: new Map([[RENT_CHAIN, chain]]), clock: { nowMs: () => 0 } },
     { ...version, run: agreedMs ? {} : null, paydayMs: 100, triggerKey: KEY },
-    { node: 'pay', slot: 0, account: { chain: 'eip155:1' }, keys: items?.map((_, at) => idOf(at)) },
+    { node: 'pay', slot: 0, account, keys: items?.map((_, at) => idOf(at)) },
   )
 }
 
-const [FINAL, MINED, UNUSED] = [
-  { state: 'other', isFinal: true },
-  { state: 'other', isFinal: false },
-  { state: 'unused', isFinal: false },
-]
+const [FINAL, MINED, UNUSED] = [DONE.final, DONE.mined, undefined]
 
 test.each([
   ['whose ids are all final', { items: [FINAL, FINAL] }, true, true],

@@ -6,6 +6,8 @@ import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../in
 import { effectRowsOf } from '../../protocol/attest/after-write'
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import type { DeliveryPolicy } from '../../protocol/delivery/policy'
+import type { DeliveryRule } from '../../protocol/delivery/rules'
 import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
 import { hasOnlyEffectsLeft, RUN_KINDS } from '../../protocol/record/run-status'
 import type { RunEnd } from '../../protocol/record/statuses'
@@ -103,13 +105,24 @@ export async function finishIfSettled(deps: RuntimeDeps, id: Hex, { isUnconfirme
     const result = { ...outcome, ...ended, ...settledReason(ended, slots), blockedFeeds }
     return finishEffects(deps, { loaded, outcome, slots, why: outcome }, result)
   }
-  const policy = policyOfRun(deps.catalogue, loaded)
-  const states = slots.filter(isSlotUsed).some(({ report }) => hasWrite(policy, report, 'commitsState'))
-    ? statesOf(stored, run.prepared)
-    : {}
+  const states = hasUsedStateSlot(policyOfRun(deps.catalogue, loaded), slots) ? statesOf(stored, run.prepared) : {}
   const why = { ...undeliveredReason(run, slots, isUnconfirmed), ...(blockedFeeds && { blockedFeeds }) }
   await endUndelivered(deps, loaded, delivered.length === 0 ? 'failed' : 'partly_settled', why, states)
   return true
+}
+
+/** Whether a chain has used the slot of a write that commits the run’s state, even with another call. That state is then stored. */
+export const hasUsedStateSlot = (policy: DeliveryPolicy, slots: readonly SlotResult[]): boolean =>
+  slots.filter(isSlotUsed).some(({ report }) => hasWrite(policy, report, 'commitsState'))
+
+/** Whether a run that ends undelivered still has a report that can be delivered, and that its state would wait for. */
+export function isDeliveryAwaited(
+  { letsNextStart }: Pick<RunRecord, 'letsNextStart'>,
+  slots: readonly SlotResult[],
+  { stateStoredAt, untilMs, nowMs }: Pick<DeliveryRule, 'stateStoredAt'> & { untilMs: number; nowMs: number },
+): boolean {
+  const isDeliverable = nowMs < untilMs && !slots.every(isSlotUsed)
+  return isDeliverable && stateStoredAt !== 'signed' && !letsNextStart
 }
 
 /** Ends a run that has undelivered reports. The run is claimed again at once, to follow them on chain (`followReports`). */
@@ -125,7 +138,7 @@ export async function endUndelivered(
   const untilMs = Math.max(...outcome.reports.map(({ report }) => Number(report.validUntil)))
   const { stateStoredAt } = ruleOf(policyOfRun(deps.catalogue, loaded), outcome.reports)
   const slots = await loadSlotResults(deps, loaded.run.id, outcome.reports)
-  const isAwaited = nowMs < untilMs && !slots.every(isSlotUsed) && stateStoredAt !== 'signed' && !loaded.run.letsNextStart
+  const isAwaited = isDeliveryAwaited(loaded.run, slots, { stateStoredAt, untilMs, nowMs })
   const isReserved = isAwaited && (await loadStateUse(deps, loaded, outcome)) === 'reserved'
   const waiting = isReserved ? `Later runs wait until the call is delivered, or expires at ${new Date(untilMs).toISOString()}.` : ''
   // Such a state is stored already, unless an earlier release attested the run.

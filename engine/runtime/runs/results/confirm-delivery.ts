@@ -28,11 +28,21 @@ export async function confirmDelivery(deps: RuntimeDeps, { run, terms }: Prepare
   const reader = targetReaderOf(deps, call.chain)
   if (!reader) throw unknownChainFault(call.chain)
   const restoredMs = deps.gaps?.at(-1)?.toMs
-  // A scheduled time after the restore had no earlier run. Any other id may have a lost report, which is deliverable until it expires.
-  const isNewId = restoredMs === undefined || (run.turn === null && run.act === null && run.dueMs > restoredMs)
-  const comparison = await reader.compareCall(call, isNewId ? 0 : restoredMs + terms.validityMs)
+  const comparison = await reader.compareCall(call, lostReportExpiryMs(run, terms.validityMs, deps.gaps))
   const isReused = comparison.isOtherReport && run.act?.act.action === 'run' && restoredMs !== undefined && run.createdMs >= restoredMs
   return { hash: comparison.hash, failure: failureOfComparison(call, comparison) ?? (isReused ? reusedNonceFailure(call) : undefined) }
+}
+
+/** Returns until when a report with a run’s id, which a restore has lost, could be delivered. Returns 0 if there can be none. */
+export function lostReportExpiryMs(
+  run: Pick<PreparedRun['run'], 'turn' | 'act' | 'dueMs'>,
+  validityMs: number,
+  gaps: RuntimeDeps['gaps'],
+): number {
+  const restoredMs = gaps?.at(-1)?.toMs
+  // A scheduled time after the restore had no earlier run. Any other id may have a lost report, which is deliverable until it expires.
+  const isNewId = restoredMs === undefined || (run.turn === null && run.act === null && run.dueMs > restoredMs)
+  return isNewId ? 0 : restoredMs + validityMs
 }
 
 /** A client that counts nonces itself gives a new act the id of a lost one. With equal values, the chain cannot tell the two apart. */

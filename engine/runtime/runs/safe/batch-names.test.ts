@@ -1,9 +1,9 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { bundleOf } from '../../../analysis/rehearse/record.fixture'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { depositSettings, manualCallsGraph } from '../../../workflow/compile/safe-calls.fixture'
-import * as load from '../load'
+import { storedVersionOf } from '../stored-version.fixture'
 import { loadBatchNames } from './batch-names'
 
 const bundle = bundleOf(manualCallsGraph(depositSettings(), { amount: '1' }))
@@ -17,8 +17,11 @@ test.each([
   ['the run that signed its batch has no agreement any more', '0x01'],
   ['an earlier retry is pruned too', '0x02'],
 ])('a retry goes on without names if %s', async (_, old) => {
-  vi.spyOn(load, 'withVersion').mockImplementation(async (_deps, run) => ({ run, bundle }))
-  const store = { run: async (id) => runs.find((run) => run.id === id), agreement: async () => null }
+  const store = {
+    run: async (id) => runs.find((run) => run.id === id),
+    agreement: async () => null,
+    version: async (id, n) => storedVersionOf(id, n, bundle),
+  }
   const names = await loadBatchNames({ catalogue: catalogueOf(bricks), store }, { run: { triggerKey: `retry/${old}/0` } }, 0)
   expect(names).toEqual({ ids: new Map() })
 })

@@ -1,5 +1,6 @@
 import type { AccountList } from '../../../../bricks/kit/definition/account'
 import { summarizeItems } from '../../../../bricks/kit/safe/summary'
+import type { Agreement } from '../../../protocol/agree/agreement'
 import { countUnpaid, rowsAt } from '../../../protocol/agree/due-rows'
 import type { WriteResult } from '../../../protocol/attest/write-result'
 import type { BatchReview } from '../../../protocol/record/batch-review'
@@ -32,15 +33,26 @@ export async function decideBatches(
   if (!first || !batchOf(first.report)) return decideReports(slots)
   const { node } = first.report
   const list = (await outcomeOf(deps, loaded)).lists?.get(node)
+  const decided = await decideEachBatch(deps, list ? slots : [first], (slot) => decideReports(list ? [slot] : slots))
+  if (!decided) return undefined
+  const result = list ? await combineList(deps, loaded, node, list, decided) : decided[0]?.result
+  return result && withUnpaid(deps, loaded, node, await withAmounts(deps, loaded, result, decided), decided)
+}
+
+/** Returns the result of each report, or undefined while one of them has none. */
+export async function decideEachBatch(
+  deps: RuntimeDeps,
+  slots: readonly SlotResult[],
+  decideReport: (slot: SlotResult) => Promise<WriteResult | undefined>,
+): Promise<DecidedSlot[] | undefined> {
   const decided: DecidedSlot[] = []
   // The last report is decided last, so starting there spares the chain the other requests until then.
-  for (const slot of list ? slots.toReversed() : [first]) {
-    const result = await decideBatch(deps, slot, () => decideReports(list ? [slot] : slots))
+  for (const slot of slots.toReversed()) {
+    const result = await decideBatch(deps, slot, () => decideReport(slot))
     if (!result) return undefined
     decided.unshift({ slot, result })
   }
-  const result = list ? await combineList(deps, loaded, node, list, decided) : decided[0]?.result
-  return result && withUnpaid(deps, loaded, node, await withAmounts(deps, loaded, result, decided), decided)
+  return decided
 }
 
 async function combineList(
@@ -50,16 +62,30 @@ async function combineList(
   list: AccountList,
   decided: readonly DecidedSlot[],
 ): Promise<WriteResult | undefined> {
+  const result = leadingResultOf(decided)
+  if (result?.kind !== 'delivered') return result
+  return { ...result, outputs: summarizeList(node, list, await agreementOf(deps, loaded.run.id), decided) }
+}
+
+/** Returns the result that stands for a list: a delivery before a failure, and a failure before any other. */
+export function leadingResultOf(decided: readonly DecidedSlot[]): WriteResult | undefined {
   const results = decided.map(({ result }) => result)
-  const delivered = results.find((result) => result.kind === 'delivered')
-  if (!delivered) return results.find(({ kind }) => kind === 'failed') ?? results[0]
-  const { dueRows = {}, otherRows = {} } = await agreementOf(deps, loaded.run.id)
+  return results.find(({ kind }) => kind === 'delivered') ?? results.find(({ kind }) => kind === 'failed') ?? results[0]
+}
+
+/** Returns the outputs of a list of which at least one report has paid an item. */
+export function summarizeList(
+  node: string,
+  list: AccountList,
+  { dueRows = {}, otherRows = {} }: Pick<Agreement, 'dueRows' | 'otherRows'>,
+  decided: readonly DecidedSlot[],
+) {
   const { paid: paidBefore = [], held = [] } = ownEntryOf(otherRows, node) ?? {}
   const paid = decided.flatMap(({ slot: { review }, result }) => (result.kind === 'delivered' && review?.paid) || [])
   const skipped = decided.flatMap(({ slot: { review }, result }) => (result.kind !== 'failed' && review?.skipped) || [])
   const unpaid = held.length + (ownEntryOf(dueRows, node)?.length ?? 0) - paid.length - skipped.length
   const outputs = summarizeItems(paid, [...rowsAt(list, paidBefore).flatMap(({ id }) => id ?? []), ...skipped])
-  return { ...delivered, outputs: { ...outputs, summary: unpaid > 0 ? `${outputs.summary} ${countUnpaid(unpaid)}` : outputs.summary } }
+  return { ...outputs, summary: unpaid > 0 ? `${outputs.summary} ${countUnpaid(unpaid)}` : outputs.summary }
 }
 
 /** A failure belongs to a report but a payment to a key, so a report whose items other runs have paid has not failed. */

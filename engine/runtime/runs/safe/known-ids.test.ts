@@ -1,11 +1,11 @@
-import { keccak256, stringToBytes } from 'viem'
+import { keccak256, stringToBytes, zeroAddress, zeroHash } from 'viem'
 import { expect, test, vi } from 'vitest'
 import { claimSpellings, findRespelled, loadKnownIds } from './known-ids'
-import * as readModule from './read-module'
+import { chainWithModule, DONE } from './module.fixture'
 
 const jobOf = (ids, isCaseSensitive = false) => ({
   run: {},
-  account: { chain: 'eip155:1', safe: '0x5a', job: '0x01' },
+  account: { chain: 'eip155:1', safe: zeroAddress, job: zeroHash },
   list: { isCaseSensitive, rows: ids.map((id) => ({ id })) },
 })
 
@@ -24,9 +24,8 @@ test.each([
   ['INV-7', { paid: 'inv-7', isCaseSensitive: true }, false],
   ['INV-7 ', { paid: 'INV-7', isCaseSensitive: true }, true],
 ])('the id %j with %j is held as another spelling: %s', async (id, { paid = '', known, listed = [], isCaseSensitive }, isHeld) => {
-  const paidKey = keccak256(stringToBytes(paid))
-  vi.spyOn(readModule, 'readKeys').mockImplementation(async (_chain, _job, keys) => new Map(keys.includes(paidKey) ? [[paidKey, {}]] : []))
-  const held = await findRespelled({}, {}, jobOf([id, ...listed], isCaseSensitive), new Map(known ? [[id, known]] : []), [{ id }])
+  const chain = chainWithModule({ records: [[keccak256(stringToBytes(paid)), DONE.final]] })
+  const held = await findRespelled(chain, {}, jobOf([id, ...listed], isCaseSensitive), new Map(known ? [[id, known]] : []), [{ id }])
   expect(held.map(({ refusal }) => refusal.code)).toEqual(isHeld ? ['item_id_respelled'] : [])
 })
 

@@ -28,8 +28,7 @@ export async function planLists(
   await recordSingleReports(deps, loaded, outcome)
   const { lists } = outcome
   if (!lists) return { agreement, remarks: [] }
-  // The reports need the rest of their validity to reach the chain.
-  const deadlineMs = agreement.nowMs + terms.validityMs / 3
+  const deadlineMs = selectionDeadlineMs(agreement.nowMs, terms.validityMs)
   const dueRows: DueRows = {}
   const otherRows: OtherRows = {}
   const remarks: string[] = []
@@ -42,22 +41,39 @@ export async function planLists(
       selection = await selectRows(deps, job)
     } catch (error) {
       if (!(error instanceof Fault)) throw error
-      // A scheduled run’s other writes must not wait for this chain.
-      const mayWait = deps.clock.nowMs() < deadlineMs && (!job.isPolled || content.settlements.length === 1)
-      if (mayWait) return { waitReason: `The run waits until the Safe’s paid ids can be read. ${error.message}` }
+      if (mayWaitForChain(job, deps.clock.nowMs()))
+        return { waitReason: `The run waits until the Safe’s paid ids can be read. ${error.message}` }
       selection = await holdAllRows(deps, job, error)
       remarks.push(`The Safe’s paid ids could not be read. ${error.message}`)
     }
     await recordList(deps, job, selection)
-    const { due, paid, records } = selection
-    const held = selection.held.filter((row) => !isUncompared(row, records))
-    const uncompared = selection.held.filter((row) => isUncompared(row, records))
-    dueRows[node] = positionsOf(due)
-    otherRows[node] = { paid: positionsOf(paid), held: positionsOf(held), uncompared: positionsOf(uncompared) }
-    if (paid.length > 0) remarks.push(`${paid.length} of ${list.rows.length} items had already been paid or marked as done.`)
-    if (uncompared.length > 0)
-      remarks.push(`${uncompared.length} of ${list.rows.length} items had a paid id, but could not be compared with its payment.`)
-    if (held.length > 0) remarks.push(describeHeld(held.map(({ refusal }) => refusal)))
+    const plan = planOfSelection(selection, list.rows.length)
+    dueRows[node] = plan.due
+    otherRows[node] = plan.others
+    remarks.push(...plan.remarks)
   }
   return { agreement: { ...agreement, dueRows, otherRows }, remarks }
+}
+
+/** Returns when a run must have chosen its rows. The reports need the rest of their validity to reach the chain. */
+export const selectionDeadlineMs = (agreedMs: number, validityMs: number): number => agreedMs + validityMs / 3
+
+/** Whether a run waits for a list’s chain, instead of holding the rows. A scheduled run’s other writes must not wait for that chain. */
+export function mayWaitForChain({ deadlineMs, isPolled, bundle }: ListJob, nowMs: number): boolean {
+  const delaysNoOtherWrite = !isPolled || bundle.content.settlements.length === 1
+  return nowMs < deadlineMs && delaysNoOtherWrite
+}
+
+/** Returns the positions of a list’s rows as an agreement has them, and what the run says about those that it does not pay. */
+export function planOfSelection(selection: RowSelection, rowCount: number) {
+  const { due, paid, records } = selection
+  const held = selection.held.filter((row) => !isUncompared(row, records))
+  const uncompared = selection.held.filter((row) => isUncompared(row, records))
+  const remarks: string[] = []
+  if (paid.length > 0) remarks.push(`${paid.length} of ${rowCount} items had already been paid or marked as done.`)
+  if (uncompared.length > 0)
+    remarks.push(`${uncompared.length} of ${rowCount} items had a paid id, but could not be compared with its payment.`)
+  if (held.length > 0) remarks.push(describeHeld(held.map(({ refusal }) => refusal)))
+  const others = { paid: positionsOf(paid), held: positionsOf(held), uncompared: positionsOf(uncompared) }
+  return { due: positionsOf(due), others, remarks }
 }

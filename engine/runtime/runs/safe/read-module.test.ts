@@ -1,11 +1,11 @@
 import { concatHex, encodeFunctionResult, numberToHex } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { safeCallsAbi } from '../../../contracts/abi.gen'
-import * as jobs from '../../../protocol/settle/safe-grant/jobs'
+import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { addressOf, idOf, NODE_DOWN } from '../../testing/stand-ins.fixture'
 import { hasOtherRules, readGrant, readKeys } from './read-module'
 
-const job = { safe: addressOf(1), job: idOf(1) }
+const job = { safe: addressOf(1), job: idOf(1), rules: [] }
 const recordOf = (atS) => ({ atS, run: numberToHex(1, { size: 13 }), callsHash: numberToHex(1, { size: 14 }) })
 
 test.each([
@@ -36,11 +36,10 @@ test('each key of a long list is asked for once, and gets its own record', async
 })
 
 test.each([
-  ['revoked', 0, 6, false],
-  ['granted with the batch’s rules', 1, 5, false],
-  ['granted with other rules', 1, 6, true],
-])('whether a job that is %s has other rules', async (_, forwarder, rules, expected) => {
-  vi.spyOn(jobs, 'rulesHashOf').mockReturnValue(idOf(5))
-  const chain = { call: async () => concatHex([forwarder, rules, 0].map(idOf)) }
+  ['revoked', 0, idOf(6), false],
+  ['granted with the batch’s rules', 1, rulesHashOf(job), false],
+  ['granted with other rules', 1, idOf(6), true],
+])('whether a job that is %s has other rules', async (_, forwarder, rulesHash, expected) => {
+  const chain = { call: async () => concatHex([idOf(forwarder), rulesHash, idOf(0)]) }
   expect([(await readGrant(chain, job)) !== undefined, await hasOtherRules(chain, job)]).toEqual([forwarder > 0, expected])
 })

@@ -2,8 +2,9 @@ import { Fault } from '../../../../bricks/kit'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import type { SlotReport } from '../../../protocol/attest/attestation'
 import type { BatchReview } from '../../../protocol/record/batch-review'
-import { batchOf, type ItemState, isKeyed } from '../../../protocol/settle/safe-batch/batch'
+import { type BatchNames, batchOf, type ItemState, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { explainMismatch } from '../../../protocol/settle/safe-batch/explain'
+import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import { advanceRun } from '../advance'
 import type { PreparedRun } from '../load'
@@ -98,18 +99,37 @@ export async function findPaidByOthers(deps: RuntimeDeps, call: Pick<SlotReport,
 async function reviewBatch(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult, batch: SafePayload, mayOmit: boolean) {
   const { report, settlement } = slot
   const reading = await readItems(chainOf(deps, report.chain), batch)
-  const { head, items } = reading
-  const status = slot.state === 'delivered' ? 'delivered' : mayOmit ? statusByOthers(reading) : 'due'
-  const keysIn = (state: ItemState) => items.flatMap((item) => (item.state === state ? item.key : []))
-  if (status === 'delivered' && head.number < (settlement?.blockNumber ?? 0n)) return undefined
+  const undeliveredStatus = mayOmit ? statusByOthers(reading) : 'due'
+  const status = slot.state === 'delivered' ? 'delivered' : undeliveredStatus
+  if (status === 'delivered' && reading.head.number < (settlement?.blockNumber ?? 0n)) return undefined
   const names = await loadBatchNames(deps, loaded, report.slot)
+  return judgeBatch(loaded.bundle, deps.catalogue, { report, batch, status, names, items: reading.items })
+}
+
+/** A batch with what the module records of its items. */
+interface ReadBatch extends Pick<ItemReading, 'items'> {
+  report: SlotReport
+  batch: SafePayload
+  status: BatchReview['status']
+  names: BatchNames
+}
+
+/** Decides which items of a batch are paid, skipped or still open. */
+export function judgeBatch(
+  bundle: PreparedRun['bundle'],
+  catalogue: Catalogue,
+  { report, batch, status, names, items }: ReadBatch,
+): BatchReview {
+  const keysIn = (state: ItemState) => items.flatMap((item) => (item.state === state ? item.key : []))
   const idsIn = (state: ItemState) => keysIn(state).map((key) => names.ids.get(key) ?? key)
   const isFinished = status === 'delivered' || status === 'not_due'
-  const reused = isFinished ? explainReusedIds(loaded.bundle, deps.catalogue, report.node, idsIn('other')) : undefined
+  const reused = isFinished ? explainReusedIds(bundle, catalogue, report.node, idsIn('other')) : undefined
   const mismatch = isFinished && (explainMismatch(batch, names, keysIn('unused'), keysIn('changed')) ?? reused)
-  const open = items.flatMap(({ state, isFinal }, index) =>
-    state === 'unused' || state === 'changed' || (reused && state === 'other') || !(isFinal || isFinished) ? index : [],
-  )
+  const open = items.flatMap(({ state, isFinal }, index) => {
+    const isUnpaid = state === 'unused' || state === 'changed' || (reused && state === 'other')
+    const awaitsFinality = !isFinal && !isFinished
+    return isUnpaid || awaitsFinality ? index : []
+  })
   return {
     slot: report.slot,
     chain: report.chain,
@@ -118,5 +138,5 @@ async function reviewBatch(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
     skipped: idsIn('other'),
     open,
     ...(mismatch && { mismatch }),
-  } satisfies BatchReview
+  }
 }

@@ -1,47 +1,52 @@
 import { zeroAddress } from 'viem'
 import { expect, test, vi } from 'vitest'
-import * as jobs from '../../../protocol/settle/safe-grant/jobs'
-import * as review from '../../../protocol/settle/safe-grant/review'
-import * as bundles from '../../../workflow/bundle/make-bundle'
-import { addressOf, idOf, resultOrCode, SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
-import * as readSafe from './read-safe'
-import { MAX_SAFE_READS } from './read-safe'
-import { readExcesses } from './review-running'
+import { bundleOf } from '../../../analysis/rehearse/record.fixture'
+import { catalogue } from '../../../protocol/delivery/workflows.fixture'
+import { payListGraph, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
+import { addressOf, idOf, SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
+import { countSafeReads, MAX_SAFE_READS } from './read-safe'
+import { loadJobsOn, readExcesses, requireReadLimit, withoutComparedAllowances } from './review-running'
 
-const [PAID, DROPPED] = [1, 2].map(addressOf)
+const [PAID, DROPPED, ELSEWHERE] = [0x71, 0x72, 0x73].map(addressOf)
+const CHAIN = 'eip155:31337'
+const payingIn = (token, chain = CHAIN) => bundleOf(payListGraph('https://example.com', { ...payListSettings({ token }), chain }))
 
-function setUp({ reads = 10, local = false }) {
-  const keys = [`allowance ${zeroAddress}`, `allowance ${PAID}`, `allowance ${DROPPED}`, `approval ${PAID}`]
-  vi.spyOn(bundles, 'readBundle').mockImplementation((_text, id) => ({ content: id }))
-  vi.spyOn(jobs, 'listAccounts').mockImplementation((id) => ['A', 'B'].map((chain) => ({ id, chain })))
-  vi.spyOn(jobs, 'listSafeJobs').mockReturnValue([{}])
-  vi.spyOn(readSafe, 'countSafeReads').mockReturnValue(reads)
-  vi.spyOn(readSafe, 'readJobFacts').mockResolvedValue({})
-  vi.spyOn(review, 'reviewGrants').mockReturnValue([{ account: { allowances: [{ asset: PAID }] }, findings: keys.map((key) => ({ key })) }])
-  const store = {
-    versionActs: async () => ['new', 'old'].map((bundleId) => ({ act: { terms: { bundleId } } })),
-    bundleText: async () => '',
-  }
-  const [chain, version] = [{ settings: { id: 'A', local } }, { deployment: { id: idOf(1) }, version: { n: 2 }, terms: SIMULATED_TERMS }]
-  return (nowMs = 0) => readExcesses({ store, clock: { nowMs: () => nowMs } }, chain, version)
+/** The bundles of a deployment’s versions, newest first. */
+const bundles = [payingIn(PAID), payingIn(ELSEWHERE, 'eip155:1'), payingIn(DROPPED)]
+const store = {
+  versionActs: async () => bundles.map(({ id }) => ({ act: { terms: { bundleId: id } } })),
+  bundleText: async (id) => bundles.find((bundle) => bundle.id === id).text,
 }
+const loadJobs = () => loadJobsOn({ store, catalogue }, CHAIN, idOf(1), 3)
 
-test('the review covers earlier versions on its chain, and leaves out the allowances that the grant’s check compares', async () => {
-  expect(await setUp({})()).toEqual([{ key: `allowance ${DROPPED}` }, { key: `approval ${PAID}` }])
-  expect(jobs.listSafeJobs).toHaveBeenCalledWith([{ id: 'new', chain: 'A' }], [{ id: 'old', chain: 'A' }])
+test('the review covers earlier versions on its chain', async () => {
+  const paying = (asset) => ({ allowances: [{ asset }] })
+  expect(await loadJobs()).toMatchObject([{ isInUse: true, account: paying(PAID), earlier: [paying(DROPPED)] }])
 })
 
-test('a deployment that needs too many reads fails the review', async () => {
-  expect(await setUp({ reads: MAX_SAFE_READS })()).toHaveLength(2)
-  expect(await resultOrCode(setUp({ reads: MAX_SAFE_READS + 1 })())).toBe('safe_unchecked')
+test('the review leaves out the allowances that the grant’s check compares', () => {
+  const findings = [`allowance ${zeroAddress}`, `allowance ${PAID}`, `allowance ${DROPPED}`, `approval ${PAID}`].map((key) => ({ key }))
+  expect(withoutComparedAllowances({ account: { allowances: [{ asset: PAID }] }, findings })).toEqual(findings.slice(2))
+})
+
+test('a deployment that needs too many reads fails the review', () => {
+  expect(() => requireReadLimit(MAX_SAFE_READS)).not.toThrow()
+  expect(() => requireReadLimit(MAX_SAFE_READS + 1)).toThrow(expect.objectContaining({ code: 'safe_unchecked' }))
 })
 
 test.each([
-  [false, 59_999, 1],
-  [false, 60_000, 2],
-  [true, 0, 2],
-])('a review of ten reads is repeated after a minute, and at once on a local chain (%s, %i ms)', async (local, laterMs, count) => {
-  const read = setUp({ local })
-  for (const nowMs of [0, laterMs]) await read(nowMs)
-  expect(readSafe.readJobFacts).toHaveBeenCalledTimes(count)
+  ['is kept for six seconds a read', false, (ageMs) => ageMs - 1, false],
+  ['is repeated after that', false, (ageMs) => ageMs, true],
+  ['is repeated at once on a local chain', true, () => 0, true],
+])('a review %s', async (_, local, later, isRepeated) => {
+  const code = vi.fn(async () => '0x')
+  const emptyChain = { code, call: async () => null, tryCall: async () => ({ ok: true, data: '0x' }), balanceWei: async () => 0n }
+  const chain = { ...emptyChain, settings: { id: CHAIN, local } }
+  const version = { deployment: { id: idOf(1) }, version: { n: 3 }, terms: SIMULATED_TERMS }
+  const readAt = (nowMs) => readExcesses({ store, catalogue, clock: { nowMs: () => nowMs } }, chain, version)
+  expect(await readAt(0)).toMatchObject([{ code: 'safe_invalid' }])
+  code.mockClear()
+  const [job] = await loadJobs()
+  await readAt(later(countSafeReads(job) * 6_000))
+  expect(code.mock.calls.length > 0).toBe(isRepeated)
 })

@@ -1,10 +1,10 @@
-import { zeroAddress } from 'viem'
+import { type Hex, zeroAddress } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import type { Chain } from '../../../interfaces'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import type { GrantFinding } from '../../../protocol/settle/safe-grant/facts'
-import { listAccounts, listSafeJobs, type StepAccount } from '../../../protocol/settle/safe-grant/jobs'
-import { reviewGrants } from '../../../protocol/settle/safe-grant/review'
+import { listAccounts, listSafeJobs, type SafeJob, type StepAccount } from '../../../protocol/settle/safe-grant/jobs'
+import { type GrantReview, reviewGrants } from '../../../protocol/settle/safe-grant/review'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import { createTtlCache } from '../../async/ttl-cache'
@@ -31,23 +31,36 @@ export async function accountsOn({ store, catalogue }: ReviewDeps, chain: string
  */
 export async function readExcesses(deps: ReviewDeps, chain: Chain, { deployment: { id }, version, terms }: LoadedVersion) {
   const { id: chainId, name: chainName, local } = chain.settings
-  const acts = await deps.store.versionActs(id, version.n)
-  const all = await Promise.all(acts.map(({ act }) => ('terms' in act ? accountsOn(deps, chainId, act.terms.bundleId) : [])))
-  const jobs = listSafeJobs(all[0] ?? [], all.slice(1).flat())
+  const jobs = await loadJobsOn(deps, chainId, id, version.n)
   const reads = jobs.reduce((sum, job) => sum + countSafeReads(job), 0)
-  if (reads > MAX_SAFE_READS)
-    throw new Fault('safe_unchecked', 'The deployment has too many jobs, tokens and contracts to check.', {
-      remedy: 'Divide its calls among several new deployments.',
-    })
+  requireReadLimit(reads)
   const nowMs = deps.clock.nowMs()
   return cached(chain, `${id} ${version.n}`, { maxAgeMs: local ? 0 : reads * AGE_PER_READ_MS, nowMs }, async () => {
     const read = await Promise.all(
       jobs.map(async (job) => ({ ...job, chainName, facts: await readJobFacts(deps, chain, job, { id, terms }) })),
     )
     const context = { forwarder: safeForwarderOf(id), isDraft: false, isSimulated: !operatorsOf(terms), nowMs }
-    return reviewGrants(read, context).flatMap(({ account, findings }) => {
-      const compared = [zeroAddress, ...account.allowances.map(({ asset }) => asset)]
-      return findings.filter(({ key }) => !compared.some((asset) => key.startsWith(`allowance ${asset}`)))
-    })
+    return reviewGrants(read, context).flatMap(withoutComparedAllowances)
   })
+}
+
+/** Lists the jobs that a version and its predecessors have on one chain. */
+export async function loadJobsOn(deps: ReviewDeps, chain: string, deployment: Hex, version: number): Promise<SafeJob[]> {
+  const acts = await deps.store.versionActs(deployment, version)
+  const all = await Promise.all(acts.map(({ act }) => ('terms' in act ? accountsOn(deps, chain, act.terms.bundleId) : [])))
+  return listSafeJobs(all[0] ?? [], all.slice(1).flat())
+}
+
+/** @throws {Fault} `safe_unchecked` if a review would take too many reads. */
+export function requireReadLimit(reads: number): void {
+  if (reads > MAX_SAFE_READS)
+    throw new Fault('safe_unchecked', 'The deployment has too many jobs, tokens and contracts to check.', {
+      remedy: 'Divide its calls among several new deployments.',
+    })
+}
+
+/** Returns a review’s findings, apart from those about the allowances that `compareGrant` covers. */
+export function withoutComparedAllowances({ account, findings }: GrantReview): GrantFinding[] {
+  const compared = [zeroAddress, ...account.allowances.map(({ asset }) => asset)]
+  return findings.filter(({ key }) => !compared.some((asset) => key.startsWith(`allowance ${asset}`)))
 }

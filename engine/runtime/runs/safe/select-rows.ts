@@ -14,7 +14,7 @@ import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import { isPrepared, loadRun } from '../load'
 import { outcomeOf } from '../outcome'
-import { failureOf, loadSlotResults } from '../results/slot-results'
+import { failureOf, loadSlotResults, type SlotResult } from '../results/slot-results'
 import { claimSpellings, findRespelled, loadKnownIds } from './known-ids'
 import { type ListJob, paymentJobOf } from './list-job'
 import { readBudgets } from './read-budgets'
@@ -49,11 +49,28 @@ const explainUncompared = ({ code, message }: RowRefusal): RowRefusal => ({
 
 /** Compares a list with the chain, and chooses the unpaid rows that fit and would succeed. @throws {Fault} if the chain cannot be read. */
 export async function selectRows(deps: RuntimeDeps, job: ListJob): Promise<RowSelection> {
-  const { run, list, account } = job
+  const { run, account } = job
   const chain = chainOf(deps, account.chain)
   // Reports in flight are loaded before the head, so that one which is mined in between is not missed.
   const signed = await loadItemsInFlight(deps, job)
   const unpaid = await deps.store.unpaidPayments(paymentJobOf(run, account))
+  return selectRowsOnChain(deps, chain, job, { signed, unpaid })
+}
+
+/** The work of a job that earlier runs have left: their items in flight, and their unpaid payments. */
+interface EarlierWork {
+  signed: SafePayload['items']
+  unpaid: readonly { key: Hex }[]
+}
+
+/** Chooses a list’s rows as of the chain’s head. @throws {Fault} if the chain cannot be read. */
+export async function selectRowsOnChain(
+  deps: RuntimeDeps,
+  chain: Chain,
+  job: ListJob,
+  { signed, unpaid }: EarlierWork,
+): Promise<RowSelection> {
+  const { run, list, account } = job
   const head = await chain.head()
   const keys = [...list.rows, ...signed, ...unpaid].map(({ key }) => key)
   const { forwarder } = targetOf(job)
@@ -151,10 +168,17 @@ async function loadItemsInFlight(deps: RuntimeDeps, { run, account }: ListJob): 
   for (const id of await deps.store.runsWithRecentWrites(run.deploymentId, sinceMs, MAX_RUNS_IN_FLIGHT, false)) {
     const other = await loadRun(deps, id, ['settling'])
     if (!other || !isPrepared(other)) continue
-    for (const slot of await loadSlotResults(deps, id, (await outcomeOf(deps, other)).reports)) {
-      const batch = (slot.state === 'unsent' || slot.state === 'pending') && !failureOf(slot) && batchOf(slot.report)
-      if (batch && jobKeyOf({ ...batch, chain: slot.report.chain }) === jobKeyOf(account)) items.push(...batch.items)
-    }
+    items.push(...itemsInFlightOf(await loadSlotResults(deps, id, (await outcomeOf(deps, other)).reports), account))
   }
+  return items
+}
+
+/** Returns a job’s keyed items in those of a run’s reports that may still be delivered. */
+export function itemsInFlightOf(slots: readonly SlotResult[], account: ListJob['account']): SafePayload['items'] {
+  const items = slots.flatMap((slot) => {
+    const isInFlight = (slot.state === 'unsent' || slot.state === 'pending') && !failureOf(slot)
+    const batch = isInFlight && batchOf(slot.report)
+    return batch && jobKeyOf({ ...batch, chain: slot.report.chain }) === jobKeyOf(account) ? batch.items : []
+  })
   return items.filter(({ key }) => key !== zeroHash)
 }

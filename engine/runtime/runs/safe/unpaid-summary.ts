@@ -2,6 +2,7 @@
 // payment is reported once for each cause.
 
 import { truncate } from '../../../../bricks/kit'
+import type { AccountList } from '../../../../bricks/kit/definition/account'
 import type { SafePayload } from '../../../../bricks/kit/safe/payload'
 import { listIds } from '../../../../bricks/kit/safe/summary'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -66,19 +67,30 @@ export async function withUnpaid(
 ): Promise<WriteResult> {
   const port = loaded.bundle.content.settlements.find((point) => point.node === node)?.outcomePort
   if (port === undefined) return result
-  const failures = (await Promise.all(decided.map((one) => describeFailure(deps, loaded, one)))).flat()
+  const outcome = await outcomeOf(deps, loaded)
+  const failures = (await Promise.all(decided.map((one) => describeFailure(deps, loaded, outcome, one)))).flat()
   // The rows are claimed after the chain is read, so that a run which cannot decide its write leaves them to later runs.
-  const rows = await findRowsToReport(deps, loaded, await outcomeOf(deps, loaded), node, true)
-  const problems = [...failures, ...rows.map((row) => ({ ...row, reason: truncate(row.reason, MAX_REASON_LENGTH) }))]
+  const rows = await findRowsToReport(deps, loaded, outcome, node, true)
+  const problems = [...failures, ...rows]
   if (problems.length === 0) return result
-  const more = problems.length - MAX_REASONS
   const sentences = [
-    result.outputs?.[port] ?? (rows.length > 0 ? 'The list needs your attention.' : []),
-    ...problems.slice(0, MAX_REASONS).map(({ reason }) => reason),
-    more > 0 ? `The deployment’s page has ${more} more open ${more === 1 ? 'item' : 'items'}.` : [],
-    problems.some(({ cause }) => cause === SHORT_OF_FUNDS) ? await describeMissingFunds(deps, loaded, node) : [],
+    ...listProblems(result.outputs?.[port], failures, rows),
+    ...(problems.some(({ cause }) => cause === SHORT_OF_FUNDS) ? await describeMissingFunds(deps, loaded, node) : []),
   ]
-  return { ...result, outputs: { ...result.outputs, [port]: sentences.flat().join(' ') } }
+  return { ...result, outputs: { ...result.outputs, [port]: sentences.join(' ') } }
+}
+
+type Problem = Pick<Payment, 'reason'>
+
+/** Returns a write’s own summary, followed by the first reasons of its failed reports and its held rows, and the number of the others. */
+export function listProblems(summary: unknown, failures: readonly Problem[], rows: readonly Problem[]): unknown[] {
+  const reasons = [...failures.map(({ reason }) => reason), ...rows.map(({ reason }) => truncate(reason, MAX_REASON_LENGTH))]
+  const more = reasons.length - MAX_REASONS
+  return [
+    summary ?? (rows.length > 0 ? 'The list needs your attention.' : []),
+    ...reasons.slice(0, MAX_REASONS),
+    more > 0 ? `The deployment’s page has ${more} more open ${more === 1 ? 'item' : 'items'}.` : [],
+  ].flat()
 }
 
 /** Says what a step’s Safe lacks for all its unpaid payments. */
@@ -89,12 +101,18 @@ async function describeMissingFunds(deps: RuntimeDeps, { run, bundle }: Prepared
   return [describeShortfall(await readShortfall(deps, run.deploymentId, { chain, safe }), safe)]
 }
 
-async function describeFailure(deps: RuntimeDeps, loaded: PreparedRun, { slot, result }: DecidedSlot) {
+/** Describes what a report has left unpaid, unless an earlier run has reported that. */
+export async function describeFailure(
+  deps: RuntimeDeps,
+  loaded: PreparedRun,
+  { lists }: Pick<TailResult, 'lists'>,
+  { slot, result }: DecidedSlot,
+) {
   const { report, review } = slot
   const batch = batchOf(report)
   if (!batch || result.kind === 'delivered' || (result.kind === 'nothing_due' && !review?.mismatch)) return []
   const reason = result.kind === 'nothing_due' ? result.reason : await describeUnpaid(deps, loaded, slot, batch, result.reason)
-  return (await claimFailure(deps, loaded, slot, batch)) ? [{ reason, cause: failureOf(slot)?.code }] : []
+  return (await claimFailure(deps, loaded, slot, batch, lists?.get(report.node))) ? [{ reason, cause: failureOf(slot)?.code }] : []
 }
 
 async function describeUnpaid(deps: RuntimeDeps, loaded: PreparedRun, { report }: SlotResult, batch: SafePayload, reason: string) {
@@ -106,10 +124,16 @@ async function describeUnpaid(deps: RuntimeDeps, loaded: PreparedRun, { report }
 }
 
 /** Returns whether a run reports the failure of a report. It does unless an earlier run has reported the same cause for all its payments. */
-async function claimFailure(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotResult, batch: SafePayload): Promise<boolean> {
+async function claimFailure(
+  deps: RuntimeDeps,
+  loaded: PreparedRun,
+  slot: SlotResult,
+  batch: SafePayload,
+  list: AccountList | undefined,
+): Promise<boolean> {
   const { run } = loaded
   const { chain, node } = slot.report
-  if (!isStepPolled(deps, loaded, node, (await outcomeOf(deps, loaded)).lists?.get(node))) return true
+  if (!isStepPolled(deps, loaded, node, list)) return true
   const job = paymentJobOf(run, { ...batch, chain })
   if (!isKeyed(batch)) return !(await deps.store.hadOpenItem(run, repeatedKeyOf(jobKeyOf(job))))
   const cause = failureOf(slot)?.code ?? slot.review?.mismatch?.code ?? slot.state
