@@ -1,17 +1,16 @@
 import { encodeAbiParameters, encodeFunctionData, encodeFunctionResult, erc20Abi, pad, toHex, zeroAddress, zeroHash } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { safeCallsAbi as abi } from '../../../contracts/abi.gen'
 import { fitRows } from '../../../protocol/settle/safe-batch/fit-rows'
-import * as jobs from '../../../protocol/settle/safe-grant/jobs'
 import { rulesHashOf } from '../../../protocol/settle/safe-grant/jobs'
 import { accountOf } from '../../../workflow/compile/accounts'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { payListGraph, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
 import { bundleOf } from '../../testing/installation.fixture'
+import { chainWithModule } from './module.fixture'
 import { readAssetSymbol, readBudgets } from './read-budgets'
-import * as readModule from './read-module'
 
 const [safe, token, forwarder] = (['0x51', '0x52', '0x53'] as const).map((one) => pad(one, { size: 20 }))
 const transfer = (amount: bigint) => encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [safe, amount] })
@@ -68,17 +67,14 @@ test.each([
   ['that also pays a token', { nowMs: 160_000, calls: [{}, { signature: 'transfer(address,uint256)', asset: token }] }, FULL],
   ['whose other function may bring in funds', { calls: [{}, { signature: 'withdraw(uint256)' }] }, ['allowance 6']],
   ['that is granted to another forwarder', { grant: { forwarder: safe } }, undefined],
-  ['that is granted with other rules', { grant: { rulesHash: '0x02' } }, undefined],
+  ['that is granted with other rules', { grant: { rulesHash: zeroHash } }, undefined],
 ])('the budgets of a job %s', async (_, { nowMs = 159_999, periodS = 60, calls = [{}], grant }, expected) => {
-  vi.spyOn(jobs, 'rulesHashOf').mockReturnValue('0x01')
-  vi.spyOn(readModule, 'readGrant').mockResolvedValue({ forwarder, rulesHash: '0x01', ...grant })
-  const result = { limit: 10n, spent: 4n, periodS, sinceS: 100 }
+  const account = { safe, job: zeroHash, rules: [], calls, allowances: [{ asset: zeroAddress, decimals: 18 }] }
+  const allowance = { limit: 10n, spent: 4n, periodS, sinceS: 100 }
   const chain = {
-    settings: { id: 'eip155:1' },
-    call: async () => encodeFunctionResult({ abi, functionName: 'allowanceOf', result }),
+    ...chainWithModule({ grant: { forwarder, rulesHash: rulesHashOf(account), ...grant }, allowance }),
     balanceWei: async () => 7n,
   }
-  const account = { safe, job: zeroHash, calls, allowances: [{ asset: zeroAddress, decimals: 18 }] }
   const budgets = await readBudgets(chain, account, forwarder, 'latest', nowMs)
   expect(budgets?.map(({ kind, left }) => `${kind} ${left}`)).toEqual(expected)
 })
