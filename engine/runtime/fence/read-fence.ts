@@ -45,5 +45,6 @@ async function loadFence(deps: RuntimeDeps, loaded: LoadedVersion): Promise<Fenc
   const summary = await deps.store.fenceSummary(id)
   const isSearched = !cursors.some((cursor) => unsearchedGapOf(deps, cursor))
   const isUp = summary.newestOpenMs !== null || stored.some(({ unsearchableMs }) => unsearchableMs !== null)
-  return { ...summary, cursors, isSearched, state: isUp ? 'up' : isSearched ? 'down' : 'searching' }
+  if (isUp) return { ...summary, cursors, isSearched, state: 'up' }
+  return { ...summary, cursors, isSearched, state: isSearched ? 'down' : 'searching' }
 }

@@ -55,7 +55,8 @@ export async function scanEvm(deps: RuntimeDeps, chain: Chain, cursors: readonly
       to,
     )
   }
-  return !isComplete ? 'unsearchable' : isWaiting ? 'waiting' : 'complete'
+  if (!isComplete) return 'unsearchable'
+  return isWaiting ? 'waiting' : 'complete'
 }
 
 /** Searches only the blocks since this process last did, and leaves the cursor where it is, so that it keeps sharing its requests. */

@@ -24,28 +24,35 @@ export async function scanCalls(deps: RuntimeDeps, signal?: AbortSignal): Promis
   const deployments = await deps.store.callingDeployments()
   if (deployments.length === 0) return
   const stored = await deps.store.callScans(deployments.map(({ id }) => id))
-  const groups: Group[] = []
-  const newestByPlace = new Map<string, Group>()
+  const cursors: Cursor[] = []
   for (const { id, version } of deployments) {
     const own = stored.filter(({ deploymentId }) => deploymentId === id)
     const loaded = await loadVersion(deps, id, version).catch((error: unknown) => logFailure(deps, id, error))
-    for (const cursor of loaded ? await openCursors(deps, loaded, own) : []) {
-      const { block, timeMs } = startOf(deps, cursor)
-      const contract = deps.chains.has(cursor.chain) ? generationOf(cursor.loaded.terms) : id
-      const place = [cursor.chain, contract, block ?? timeMs, unsearchedGapOf(deps, cursor)?.toMs].join()
-      const group = newestByPlace.get(place)
-      if (group && group.length < DEPLOYMENTS_PER_REQUEST) group.push({ ...cursor, loop: signal })
-      else {
-        const created: Group = [{ ...cursor, loop: signal }]
-        groups.push(created)
-        newestByPlace.set(place, created)
-      }
-    }
+    for (const cursor of loaded ? await openCursors(deps, loaded, own) : []) cursors.push({ ...cursor, loop: signal })
   }
-  await mapConcurrent(groups, async (group) => {
+  await mapConcurrent(groupCursors(deps, cursors), async (group) => {
     if (!signal?.aborted) await scanGroup(deps, group)
     markProgress(signal)
   })
+}
+
+/** Groups the cursors that can share a search, because they follow the same anchor from the same place. */
+export function groupCursors(deps: Pick<RuntimeDeps, 'chains' | 'gaps'>, cursors: readonly Cursor[]): Group[] {
+  const groups: Group[] = []
+  const newestByPlace = new Map<string, Group>()
+  for (const cursor of cursors) {
+    const { block, timeMs } = startOf(deps, cursor)
+    const contract = deps.chains.has(cursor.chain) ? generationOf(cursor.loaded.terms) : cursor.deploymentId
+    const place = [cursor.chain, contract, block ?? timeMs, unsearchedGapOf(deps, cursor)?.toMs].join()
+    const group = newestByPlace.get(place)
+    if (group && group.length < DEPLOYMENTS_PER_REQUEST) group.push(cursor)
+    else {
+      const created: Group = [cursor]
+      groups.push(created)
+      newestByPlace.set(place, created)
+    }
+  }
+  return groups
 }
 
 async function scanGroup(deps: RuntimeDeps, cursors: Group): Promise<void> {

@@ -10,7 +10,6 @@ import { type Cursor, type ScanResult, startOf, unsearchedGapOf } from './scan-c
 /** Searches the final states of a deployment’s account for delivered runs. They do not show what a run did, so each counts as a call. */
 export async function scanSubstrate(deps: RuntimeDeps, chain: SubstrateChain, cursor: Cursor): Promise<ScanResult> {
   const { deploymentId, loaded } = cursor
-  const { validityMs } = loaded.terms
   const account = await deps.store.substrateAccount(cursor)
   if (!account?.pure || account.collection === null) return 'complete'
   const final = await chain.final()
@@ -23,9 +22,7 @@ export async function scanSubstrate(deps: RuntimeDeps, chain: SubstrateChain, cu
   }
   const { marks, isComplete } = await listPastMarks(chain, target, { isBefore, isAfter: () => false })
   const calls = marks
-    .filter(
-      ({ observedAtMs }) => deliverableUntilMs({ chain: cursor.chain, observedAtMs, validUntilMs: observedAtMs + validityMs }) >= startMs,
-    )
+    .filter(({ observedAtMs }) => mayBeDeliveredSince(cursor, observedAtMs, startMs))
     .map(({ run, observedAtMs }) => ({
       deployment: deploymentId,
       run,
@@ -40,5 +37,10 @@ export async function scanSubstrate(deps: RuntimeDeps, chain: SubstrateChain, cu
   if (gap && !isComplete) return 'unsearchable'
   await deps.store.moveCallScans([deploymentId], cursor.chain, { number: BigInt(final.number), timeMs: final.timeMs })
   // The local chain is restored with the database, and makes blocks on demand.
-  return gap && final.timeMs < gap.toMs && !chain.settings.local ? 'waiting' : 'complete'
+  const isBeforeRestore = gap && final.timeMs < gap.toMs && !chain.settings.local
+  return isBeforeRestore ? 'waiting' : 'complete'
 }
+
+/** Whether a run that was observed at `observedAtMs` could still be delivered at `startMs`. A search also finds some older marks. */
+export const mayBeDeliveredSince = ({ chain, loaded }: Cursor, observedAtMs: number, startMs: number): boolean =>
+  deliverableUntilMs({ chain, observedAtMs, validUntilMs: observedAtMs + loaded.terms.validityMs }) >= startMs

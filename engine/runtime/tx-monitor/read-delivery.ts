@@ -15,7 +15,7 @@ import { lowerAddress } from '../relayer/relay'
 import { isDeliveredBy, readAtOrAfter } from '../runs/evm-delivery'
 import { isPrepared, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { confirmDelivery, needsComparison } from '../runs/results/confirm-delivery'
+import { confirmDelivery, type FoundDelivery, needsComparison } from '../runs/results/confirm-delivery'
 import { findUnwrittenFeeds } from './read-group-writes'
 
 /** What a mined transaction did with its report. */
@@ -56,9 +56,12 @@ export async function readDelivery(
 async function compareEarlierDelivery(deps: RuntimeDeps, settlement: SettlementRecord): Promise<MinedDelivery> {
   const found = await loadReport(deps, settlement)
   if (!found || !needsComparison(found.loaded, found.report)) return { delivered: true }
-  const { failure } = await confirmDelivery(deps, found.loaded, found.report)
-  return failure ? { delivered: false, failure: { ...failure, sent: true } } : { delivered: true }
+  return judgeIgnoredTransaction(await confirmDelivery(deps, found.loaded, found.report))
 }
+
+/** A transaction that the anchor has ignored counts as delivered only if the earlier delivery has made the same call. */
+export const judgeIgnoredTransaction = ({ failure }: FoundDelivery): MinedDelivery =>
+  failure ? { delivered: false, failure: { ...failure, sent: true } } : { delivered: true }
 
 async function readGroupWrites(
   deps: RuntimeDeps,

@@ -1,7 +1,6 @@
-import { encodeEventTopics, numberToHex } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { encodeEventTopics, numberToHex, pad } from 'viem'
+import { expect, test } from 'vitest'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
-import * as groups from '../relayer/feed-group'
 import { findUnwrittenFeeds } from './read-group-writes'
 
 const [GROUP, FEED] = [`0x${'aa'.repeat(20)}`, `0x${'bb'.repeat(20)}`]
@@ -18,8 +17,9 @@ test.each([
   ['has missed the value if it cannot be read', [], null, missed],
   ['has missed the value if the group reports its rejection', [updated, rejected], OBSERVED_MS, missed],
 ])('a feed that accepts its group’s writes %s', async (_, logs, heldMs, unwritten) => {
-  vi.spyOn(groups, 'explainRejection').mockResolvedValue(null)
   const tryCall = async () => (heldMs === null ? { ok: false } : { ok: true, data: numberToHex(heldMs, { size: 32 }) })
   const report = { receiver: GROUP, report: { observedAt: OBSERVED_MS }, feeds: [{ receiver: FEED }] }
-  expect(await findUnwrittenFeeds({ settings: { name: 'Test chain' }, tryCall }, {}, report, { logs })).toEqual(unwritten)
+  // `call` reads the feed’s writer.
+  const chain = { settings: { name: 'Test chain' }, tryCall, call: async () => pad(GROUP) }
+  expect(await findUnwrittenFeeds(chain, {}, report, { logs })).toEqual(unwritten)
 })

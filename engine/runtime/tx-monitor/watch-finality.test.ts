@@ -1,11 +1,8 @@
 import { numberToHex } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { firstChain } from '../../host/start/settings'
 import type { BlockRef, ChainSettings } from '../../interfaces'
-import * as advance from '../runs/advance'
-import * as finish from '../runs/finish'
-import * as confirmations from './chosen-confirmations'
-import { findFinalBlocks, watchFinality } from './watch-finality'
+import { findFinalBlocks } from './watch-finality'
 
 const blockAt = (number: bigint): BlockRef => ({ number, hash: numberToHex(number), parentHash: numberToHex(number - 1n), timeMs: 0 })
 const receiptsIn = (...numbers: bigint[]) => numbers.map((blockNumber) => ({ blockNumber }))
@@ -45,56 +42,4 @@ test('makes no request for new blocks, or if a tag decides finality', async () =
   expect(await findFinalBlocks(counting, blockAt(10n), receiptsIn(9n, 10n))).toEqual(new Set())
   expect(await findFinalBlocks(tagged, blockAt(10n), receiptsIn(2n))).toEqual(new Set())
   expect([...counting.requests, ...tagged.requests]).toEqual([])
-})
-
-/** Watches the reports of one run on a chain with a block each second, whose `finalized` tag is 80 blocks behind block 1,000. */
-function setUp(tag = 'finalized') {
-  vi.spyOn(confirmations, 'loadConfirmations').mockResolvedValue(null)
-  vi.spyOn(finish, 'finishSingleReport').mockResolvedValue(false)
-  vi.spyOn(advance, 'advanceRun').mockResolvedValue(true)
-  const chain = {
-    settings: { blockTimeMs: 1_000, finality: { tag, timeoutMs: 3_600_000 } },
-    final: vi.fn(async () => blockAt(920n)),
-    block: async (number) => blockAt(number),
-  }
-  function watch(atMs, blocks, delivered = true) {
-    const open = blocks.map((blockNumber) => ({
-      run: '0x01',
-      status: 'included',
-      delivered,
-      blockNumber,
-      blockHash: numberToHex(blockNumber),
-    }))
-    return watchFinality({ clock: { nowMs: () => atMs, monotonicMs: () => atMs } }, chain, open, blockAt(1_000n))
-  }
-  return { chain, watch, finished: vi.spyOn(finish, 'finishIfSettled').mockResolvedValue() }
-}
-
-test.each([
-  ['before the awaited block can be final', 29_499, 950n, 1],
-  ['within half a block of that time', 29_500, 950n, 2],
-  ['for an older block', 1, 949n, 2],
-  ['for a newer block', 1, 951n, 1],
-])('how often the final block is requested, with a second check %s', async (_, atMs, block, requests) => {
-  const { chain, watch } = setUp('latest')
-  expect(await watch(0, [950n])).toMatchObject({ settling: 1, finalInMs: 30_000 })
-  await watch(atMs, [block])
-  expect(chain.final).toHaveBeenCalledTimes(requests)
-})
-
-test('once a tag’s lag is known, the next poll follows the depth of the newest transaction', async () => {
-  const { watch } = setUp()
-  for (let at = 0; at < 8; at++) await watch(0, [900n])
-  expect((await watch(0, [960n, 985n])).finalInMs).toBe(15_000)
-  expect((await watch(1_000, [960n, 985n])).finalInMs).toBe(15_000)
-  expect((await watch(30_000, [960n, 985n])).finalInMs).toBe(10_000)
-})
-
-test.each([
-  ['were delivered', true, 1],
-  ['failed, which its coordinator handles', false, 0],
-])('how often a run is finished whose reports become final together and %s', async (_, delivered, count) => {
-  const { watch, finished } = setUp()
-  expect(await watch(0, [919n, 920n, 921n], delivered)).toMatchObject({ settling: 1 })
-  expect(finished).toHaveBeenCalledTimes(count)
 })

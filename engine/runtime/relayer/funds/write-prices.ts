@@ -12,6 +12,8 @@ import { updateFeeOf } from './substrate-funds'
 
 const METERING_MAX_AGE_MS = 600_000
 
+type PricedTerms = Pick<DeploymentTerms, 'committee' | 'chains'>
+
 /** A feed or a call, and how often it is written while no value moves. */
 export interface PlannedWrite {
   isFeed: boolean
@@ -26,10 +28,7 @@ export interface WritePrices {
   /** The fee of a usual feed update. */
   updateFee: bigint
   /** Prices a deployment’s writes to this chain. Those that share a transaction count as one. */
-  price(
-    terms: Pick<DeploymentTerms, 'committee' | 'chains'>,
-    writes: readonly PlannedWrite[],
-  ): Promise<Pick<SpendingFacts, 'plannedPerDay' | 'costOf' | 'rotation'>>
+  price(terms: PricedTerms, writes: readonly PlannedWrite[]): Promise<Pick<SpendingFacts, 'plannedPerDay' | 'costOf' | 'rotation'>>
 }
 
 /** Returns the daily number of the most frequent write. */
@@ -71,11 +70,19 @@ export async function readSubstratePrices(chain: SubstrateChain): Promise<WriteP
   return {
     gasPrice: updateFee,
     updateFee,
-    async price(terms, writes) {
-      const feeds = writes.filter(({ isFeed }) => isFeed).length
-      const fee = await updateFeeOf(chain, { ...quorumOfTerms(terms), feeds, calls: writes.length - feeds })
-      // A handover needs the same approvals as an update.
-      return { plannedPerDay: mostPerDay(writes), costOf: () => fee, rotation: operatorsOf(terms) ? 0n : fee }
-    },
+    price: async (terms, writes) => priceSubstrateWrites(terms, writes, await updateFeeOf(chain, substrateUpdateOf(terms, writes))),
   }
 }
+
+/** Returns the size of the one update that a run’s writes share on a Substrate chain. */
+export function substrateUpdateOf(terms: PricedTerms, writes: readonly PlannedWrite[]) {
+  const feeds = writes.filter(({ isFeed }) => isFeed).length
+  return { ...quorumOfTerms(terms), feeds, calls: writes.length - feeds }
+}
+
+/** Prices writes whose shared update costs `fee`. A handover needs the same approvals as an update. */
+export const priceSubstrateWrites = (terms: PricedTerms, writes: readonly PlannedWrite[], fee: bigint) => ({
+  plannedPerDay: mostPerDay(writes),
+  costOf: () => fee,
+  rotation: operatorsOf(terms) ? 0n : fee,
+})

@@ -1,7 +1,8 @@
 import { expect, test, vi } from 'vitest'
-import * as transactions from '../relayer/send'
-import * as blockers from './give-way'
+import { CHAIN, openStoredDeployments } from '../testing/stored-deployments.fixture'
 import { retryPending } from './retry-pending'
+
+const { depsAt } = await openStoredDeployments()
 
 test.each([
   ['before the second block', { ageMs: 2_500 }, 0],
@@ -12,11 +13,9 @@ test.each([
 ])(
   'how often two polls send an unmined transaction to all nodes %s',
   async (_, { ageMs = 2_501, rpcUrls = ['a', 'b'], blockTimeMs = 2_000, rejection }, count) => {
-    vi.spyOn(transactions, 'currentTransaction').mockReturnValue({ hash: '0x01', raw: '0x02' })
-    vi.spyOn(blockers, 'findBlocker').mockResolvedValue(false)
-    const chain = { settings: { rpcUrls, blockTimeMs }, broadcast: vi.fn(async () => {}) }
-    const deps = { sent: new Map([['0x01', 0]]), clock: { nowMs: () => ageMs, monotonicMs: () => ageMs } }
-    for (const _ of [1, 2]) await retryPending(deps, chain, { record: { rejection } }, {})
+    const chain = { settings: { id: CHAIN, rpcUrls, blockTimeMs }, broadcast: vi.fn(async () => {}) }
+    const deps = depsAt({ nowMs: ageMs }, { sent: new Map([['0x01', 0]]) })
+    for (const _ of [1, 2]) await retryPending(deps, chain, { record: { rejection }, signed: [{ hash: '0x01', raw: '0x02' }] }, {})
     expect(chain.broadcast.mock.calls).toEqual(Array(count).fill(['0x02', { toAll: true }]))
   },
 )
