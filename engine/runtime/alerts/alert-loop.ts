@@ -7,7 +7,6 @@ import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { markProgress } from '../async/stuck-loops'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
-import { ALL_CHECKS, PAGE_CHECKS } from '../health/checks'
 import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-stops'
 import { type AlertChange, advanceAlerts } from './advance-alerts'
 import { alertMessage, digestMessage, heldNameOf, holdDigests, testMessage } from './alert-messages'
@@ -16,6 +15,7 @@ import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { incidentsOf } from './incidents-of'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
+import { checksOfScan, findingsOfScan, isAlerted, isRecorded } from './scan-rules'
 import { isUnapprovedAlert, processUnapprovedAlerts } from './unapproved-actions'
 import { isRecoveryUnproven } from './unproven-recovery'
 
@@ -56,7 +56,7 @@ export function startAlertLoop(deps: AlertDeps): PollLoop {
 
   async function scheduleFirstScan() {
     const dueMs = await store.scheduleFirstScan(startMs + FULL_SCAN_INTERVAL_MS, startMs - MAX_FIRST_SCAN_AGE_MS)
-    return startMonotonicMs + Math.max(dueMs - startMs, MIN_FIRST_SCAN_DELAY_MS)
+    return startMonotonicMs + firstScanDelayMs(dueMs, startMs)
   }
 
   async function scan(loop: AbortSignal) {
@@ -74,6 +74,9 @@ export function startAlertLoop(deps: AlertDeps): PollLoop {
     scan(signal).then(() => QUICK_SCAN_INTERVAL_MS),
   )
 }
+
+/** Returns how long after an engine’s start its first full scan runs, if the stored due time is `dueMs`. */
+export const firstScanDelayMs = (dueMs: number, startMs: number): number => Math.max(dueMs - startMs, MIN_FIRST_SCAN_DELAY_MS)
 
 type DueItem = AlertChange & { of: WatchedDeployment | StoppedDeployment }
 
@@ -154,30 +157,19 @@ export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
     if (ids?.length === 0) return
     const alerts = all.filter((alert) => !isOneOff(alert) && (ids?.includes(alert.deploymentId) ?? true))
     const stored = groupBy<AlertRecord, string>(alerts, ({ deploymentId }) => deploymentId)
-    const checks = deps.isStandby ? [] : ids ? PAGE_CHECKS : ALL_CHECKS
-    const health = await assessDeployments(deps, {
-      ids,
-      checks,
-      scope: ids ? 'quick' : 'full',
-      hasDetails: true,
-      isEngineUp: !deps.isStandby,
-    })
-    const affected = [...health].filter(
-      ([id, { state, findings }]) => !['paused', 'closed'].includes(state) && (findings[0] || stored.has(id)),
-    )
+    const scope = ids ? 'quick' : 'full'
+    const isEngineUp = !deps.isStandby
+    const health = await assessDeployments(deps, { ids, checks: checksOfScan(scope, isEngineUp), scope, hasDetails: true, isEngineUp })
+    const affected = [...health].filter(([id, { state, findings }]) => isAlerted(state) && (findings[0] || stored.has(id)))
     const nowMs = clock.nowMs()
     const running = (await store.watched(affected.map(([id]) => id))).map((of) => {
       const [own, findings] = [stored.get(of.id) ?? [], health.get(of.id)?.findings ?? []]
       const open = own.flatMap(({ state, subject }) => (state === 'new' || state === 'told' ? subject : []))
-      // A quick scan can follow a restart at once, so it leaves delays and missing operators to the next full scan.
-      const timed = findings.map((one) =>
-        ids && !one.runs && one.cause !== 'open_items' ? { ...one, alertMs: Number.POSITIVE_INFINITY } : one,
-      )
-      return { of, own, incidents: incidentsOf(of.id, timed, open, nowMs) }
+      return { of, own, incidents: incidentsOf(of.id, findingsOfScan(scope, findings), open, nowMs) }
     })
-    const history = running.flatMap(({ incidents }) => incidents.filter(({ finding, streak }) => streak || finding?.level !== 'advice'))
+    const history = running.flatMap(({ incidents }) => incidents.filter(isRecorded))
     // An engine records its own outage when it is back.
-    if (!deps.isStandby) await store.recordIncidents(history, nowMs, ids)
+    if (isEngineUp) await store.recordIncidents(history, nowMs, ids)
     const stopped = (ids ? [] : await store.stopped(nowMs - CLOSE_ALERT_TTL_MS)).map((of) => ({
       of,
       own: stored.get(of.id)?.filter((alert) => isStopAlertActive(of, alert)) ?? [],

@@ -57,6 +57,23 @@ const UNSIGNED = 'Too few members signed this run, although someone else has del
 const UNSIGNED_REMEDY = 'Do this part of its work another way. Do not repeat the whole run.'
 
 /**
+ * Sorts the reports of a run without a quorum by the events in `found`. A report’s slot is used if it was delivered, or if another call has
+ * taken it. Every other report fails, unless it has failed before.
+ */
+export function judgeUnsignedReports(slots: readonly SlotResult[], found: readonly NewRunEvent[]) {
+  const hashes = new Map(
+    found.flatMap((event) => (event.type === 'settlement.skipped' ? [[event.data.slot, event.data.hash] as const] : [])),
+  )
+  const taken = found.flatMap(({ type, data }) => (type === 'settlement.failed' && isSlotTaken(data) ? data.slot : []))
+  const used = new Set([...hashes.keys(), ...taken])
+  const failure = { sent: false, code: 'attestation_shortfall', message: UNSIGNED, remedy: UNSIGNED_REMEDY }
+  const failures = slots.flatMap(({ state, report: { slot, chain, receiver } }): NewRunEvent[] =>
+    used.has(slot) || state === 'failed' ? [] : [{ type: 'settlement.failed', data: { slot, chain, receiver, ...failure } }],
+  )
+  return { hashes, used, failures }
+}
+
+/**
  * Returns the change that records the deliveries in `found` for a run without a quorum. Its other reports and its effects cannot be carried
  * out, so they fail. @throws {Fault} `state_unavailable`, `chain_unreachable`.
  */
@@ -69,16 +86,9 @@ export async function adoptDeliveries(
   const { store } = deps
   const { run, bundle } = loaded
   const outcome = await outcomeOf(deps, loaded)
-  const hashes = new Map(
-    found.flatMap((event) => (event.type === 'settlement.skipped' ? [[event.data.slot, event.data.hash] as const] : [])),
-  )
+  const { hashes, used, failures } = judgeUnsignedReports(slots, found)
   const delivered = outcome.reports.filter(({ slot }) => hashes.has(slot))
-  const taken = found.flatMap(({ type, data }) => (type === 'settlement.failed' && isSlotTaken(data) ? data.slot : []))
-  const isUsed = ({ slot }: { slot: number }) => hashes.has(slot) || taken.includes(slot)
-  const failure = { sent: false, code: 'attestation_shortfall', message: UNSIGNED, remedy: UNSIGNED_REMEDY }
-  const failures = slots.flatMap(({ state, report: { slot, chain, receiver } }): NewRunEvent[] =>
-    isUsed({ slot }) || state === 'failed' ? [] : [{ type: 'settlement.failed', data: { slot, chain, receiver, ...failure } }],
-  )
+  const isUsed = ({ slot }: SlotReport) => used.has(slot)
   const steps = (await store.effects(run.id)).length > 0 ? [] : effectRowsOf(bundle, outcome)
   const effects = steps.map((step) => ({ step, status: 'failed' as const, detail: UNSIGNED, remedy: UNSIGNED_REMEDY }))
 

@@ -1,8 +1,6 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { CHAINS, policyOf } from '../../protocol/delivery/workflows.fixture'
 import { settleGas } from '../../protocol/settle/gas'
-import * as blockingNonces from '../relayer/blocking-nonces'
-import * as gasPrice from '../relayer/gas-price'
 import { findChainWait } from './chain-wait'
 
 const NOW_MS = 1_000_000
@@ -12,17 +10,24 @@ const NEEDED_WEI = BigInt(settleGas(4)) * 2n
 function waitOf(writes, states) {
   const all = Object.entries(CHAINS).map(([name, id]) => {
     const { blockTimeMs = 2_000, isDown, hangs, balanceWei = NEEDED_WEI, ...state } = states[name] ?? {}
-    const answer = () =>
-      hangs ? new Promise(() => {}) : isDown ? Promise.reject(new Error()) : Promise.resolve({ balanceWei, maxFeePerGasWei: 2n })
-    return [id, { ...state, settings: { name, blockTimeMs }, relayer: '0xaa', head: answer }]
+    function answer(value) {
+      if (hangs) return new Promise(() => {})
+      return isDown ? Promise.reject(new Error()) : Promise.resolve(value)
+    }
+    const reads = { head: () => answer({}), offer: () => answer({ maxFeePerGasWei: 2n }), balanceWei: () => answer(balanceWei) }
+    return [id, { ...state, ...reads, settings: { name, blockTimeMs }, relayer: '0xaa' }]
   })
-  vi.spyOn(gasPrice, 'getGasPrice').mockImplementation((chain) => chain.head())
-  vi.spyOn(blockingNonces, 'findBlockingNonces').mockResolvedValue(all.map(([chain, { settings }]) => ({ chain, message: settings.name })))
   const store = {
+    rejectedOrOldNonces: async () => all.map(([chain, { settings }]) => ({ chain, rejection: { message: settings.name } })),
     chainStalls: async () => all.flatMap(([chain, { isStalled, settings }]) => (isStalled ? { chain, ...settings } : [])),
     unminedSettlements: async (_, [id]) => ({ count: 0, sinceMs: null, ...new Map(all).get(id) }),
   }
-  const deps = { store, clock: { nowMs: () => NOW_MS }, chains: new Map(all.slice(0, 2)), substrateChains: new Map(all.slice(2)) }
+  const deps = {
+    store,
+    clock: { nowMs: () => NOW_MS, monotonicMs: () => 0 },
+    chains: new Map(all.slice(0, 2)),
+    substrateChains: new Map(all.slice(2)),
+  }
   return findChainWait(deps, { deployment: {}, terms: { committee: { n: 4 } } }, policyOf(`webhook ${writes}`))
 }
 

@@ -5,18 +5,20 @@ import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import type { NewRunEvent, RunEvent } from '../../protocol/record/events'
-import { SLOT_TAKEN_CODES } from '../../protocol/record/failed-deliveries'
+import { type FailedDelivery, SLOT_TAKEN_CODES } from '../../protocol/record/failed-deliveries'
 import { triggerOf } from '../../protocol/schedule/due'
 import { isQueuedTrigger } from '../../protocol/schedule/queue'
 import type { RuntimeDeps } from '../deps'
 import { destinationOf } from '../destinations'
 import { findCallHolds } from '../fence/check-calls'
+import type { CallHold } from '../fence/judge-call'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { hasNewerCall, originOfCall } from '../runs/call-origin'
 import { deliveryOf } from '../runs/delivered'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import type { FoundDelivery } from '../runs/results/confirm-delivery'
 import { failureOf, isComplete, loadSlotResults, pollIntervalMs, type SlotResult } from '../runs/results/slot-results'
 import { isOutdatedReport } from '../runs/safe/outdated-report'
 import { isNextStateUndecided, loadStateUse } from '../runs/state'
@@ -99,13 +101,10 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
   for (const slot of slots.filter(({ report }) => targetReaderOf(deps, report.chain))) {
     const { slot: number, chain } = slot.report
     try {
-      const known = failureOf(slot)?.code
-      // A call that could not be compared is compared again, because an RPC node may have caught up or been added.
-      const found =
-        slot.state === 'pending' || known === 'call_differs' ? null : await destinationOf(chain).findDelivery(deps, loaded, slot)
+      const found = isSearchedFor(slot) ? await destinationOf(chain).findDelivery(deps, loaded, slot) : null
       const retry = found ? 'never' : await decideRetry(deps, loaded, slot)
       if (found && !found.failure) findings.events.push(await relayedEventOf(deps, loaded, slot.report, found.hash))
-      if (found?.failure && found.failure.code !== known) findings.events.push({ type: 'settlement.failed', data: found.failure })
+      findings.events.push(...newFailuresOf(slot, found))
       if (retry === 'now') retried.push(number)
       findings.isWaiting ||= retry === 'later'
     } catch (error) {
@@ -117,6 +116,26 @@ export async function checkUndelivered(deps: RuntimeDeps, loaded: PreparedRun, s
   if (reopens) findings.events.push({ type: 'run.reopened', data: { slots: retried, isAutomatic: true } })
   return findings
 }
+
+/** Whether the chain is asked for a report’s delivery. A call that could not be compared is, because an RPC node may have caught up. */
+export const isSearchedFor = (slot: SlotResult): boolean => slot.state !== 'pending' && failureOf(slot)?.code !== 'call_differs'
+
+/** Returns the event for a delivery that does not count as this report’s, unless the report has already failed in that way. */
+export function newFailuresOf(slot: SlotResult, found: FoundDelivery | null): NewRunEvent[] {
+  const failure = found?.failure
+  return failure && failure.code !== failureOf(slot)?.code ? [{ type: 'settlement.failed', data: failure }] : []
+}
+
+/** Whether a failure allows the engine to send a call again. With `unless_kept`, it does so only if the anchor has not stored the call. */
+export function resendRuleOf({ code, revert, sent }: FailedDelivery): 'never' | 'unless_kept' | 'allowed' {
+  if (UNSENDABLE.has(code)) return 'never'
+  if (revert?.kind !== 'out_of_gas') return 'allowed'
+  // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
+  return sent ? 'never' : 'unless_kept'
+}
+
+/** A held call waits for the fence. A repeat is reopened, so that its item says what it repeats. */
+export const retryOfHold = ({ code }: CallHold): 'now' | 'later' => (code === 'calls_held' ? 'later' : 'now')
 
 /** Returns the event that records a report’s delivery by someone else’s transaction `hash`. */
 async function relayedEventOf(deps: RuntimeDeps, loaded: PreparedRun, delivered: SlotReport, hash: string): Promise<NewRunEvent> {
@@ -136,9 +155,9 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   const { report } = slot
   const { retries } = destinationOf(report.chain)
   const failure = failureOf(slot)
-  if (!retries || !failure || UNSENDABLE.has(failure.code) || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
-  // A redelivery can get more gas than the owner signed for, so the owner must ask for it. A first delivery cannot.
-  if (failure.revert?.kind === 'out_of_gas' && (failure.sent || (await retries.isKept(deps, report)))) return 'never'
+  if (!retries || !failure || deps.clock.nowMs() > Number(report.report.validUntil)) return 'never'
+  const rule = resendRuleOf(failure)
+  if (rule === 'never' || (rule === 'unless_kept' && (await retries.isKept(deps, report)))) return 'never'
   const outcome = await outcomeOf(deps, loaded)
   if ((await loadStateUse(deps, loaded, outcome)) !== 'reserved')
     if (!(failure.code === 'calls_held' || (await retries.isKept(deps, report))) || (await isSuperseded(deps, loaded, report.slot)))
@@ -148,9 +167,9 @@ async function decideRetry(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   if ((await deps.store.itemState(loaded.run.id, report.slot))?.closedAs === 'dismissed') return 'never'
   if (await isOutdatedReport(deps, loaded.run, report)) return 'never'
   if (deployment.status !== 'running' || isBackingOff(deps, slot, events) || (await findBudgetSkipReason(deps, loaded))) return 'later'
-  // A simulation would show the signatures to an RPC node. A repeat is reopened, so that its item says what it repeats.
+  // A simulation would show the signatures to an RPC node.
   const hold = (await findCallHolds(deps, loaded, outcome.reports)).get(report.slot)
-  if (hold) return hold.code === 'calls_held' ? 'later' : 'now'
+  if (hold) return retryOfHold(hold)
   return (await retries.wouldSucceed(deps, loaded, report)) ? 'now' : 'later'
 }
 

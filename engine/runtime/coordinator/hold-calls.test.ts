@@ -1,55 +1,49 @@
-import { expect, test, vi } from 'vitest'
-import * as fence from '../fence/check-calls'
-import * as advance from '../runs/advance'
-import * as finish from '../runs/finish'
-import * as policy from '../runs/policy'
-import * as adopt from './adopt-delivery'
-import { cancelHeldRun, withoutHeldCalls } from './hold-calls'
+import { expect, test } from 'vitest'
+import { runKindSchema } from '../../protocol/record/run-status'
+import { callsAccountedFor, judgeHeldRun, splitHeldCalls } from './hold-calls'
 
-/** `codes` has the hold of each report, or null for one that may be made. */
-function setUp(codes, kind = 'message') {
-  const holds = codes.flatMap((code, slot) => (code ? [[slot, { code, message: 'Held.', remedy: 'Look.', repeated: [slot] }]] : []))
-  vi.spyOn(fence, 'findCallHolds').mockResolvedValue(new Map(holds))
-  const matchCalls = vi.spyOn(fence, 'matchCalls').mockResolvedValue()
-  return {
-    loaded: { run: { kind, prepared: null } },
-    outcome: { reports: codes.map((_, slot) => ({ slot })), state: { dedupe: 1 }, stateVersion: 1 },
-    matched: () => matchCalls.mock.calls.flatMap(([, , calls]) => calls),
-  }
-}
+const HELD = { code: 'calls_held', message: 'Held.', remedy: 'Look.', repeated: [] }
+const REPEATS = { code: 'call_repeats', message: 'Repeated.', remedy: 'Check.', repeated: [{ hash: '0x01' }] }
 
-const [HELD, REPEATS] = ['calls_held', 'call_repeats']
-
-test.each([
-  ['without holds goes on', [null], {}, [], []],
-  ['with a held call and a feed goes on', [HELD, null], {}, [], []],
-  ['with a repeated call and a new one goes on', [REPEATS, null], {}, [], []],
-  ['of a held message has an item, and keeps the state', [HELD], {}, [[HELD, 'openItems']], []],
-  ['of a held schedule has no item', [HELD], { kind: 'schedule' }, [[HELD]], []],
-  ['of a held block has no item', [HELD], { kind: 'block' }, [[HELD]], []],
-  ['with a repeated and a held call keeps the state', [REPEATS, HELD], {}, [[HELD, 'openItems']], []],
-  ['that only repeats stores its state', [REPEATS], { kind: 'schedule' }, [[REPEATS, 'openItems', 'states', 'attestations']], [0]],
-  ['whose state is not signed accounts for no call', [REPEATS], { proof: null }, [[REPEATS, 'openItems']], []],
-  ['that has already ended accounts for no call', [REPEATS], { isEnded: false }, [[REPEATS, 'openItems', 'states', 'attestations']], []],
-])('a run %s', async (_, codes, { kind, proof = [], isEnded = true }, ends, accounted) => {
-  const { loaded, outcome, matched } = setUp(codes, kind)
-  vi.spyOn(adopt, 'completeStateProof').mockResolvedValue(proof)
-  const endRun = vi.spyOn(finish, 'endRun').mockResolvedValue(isEnded)
-  expect(await cancelHeldRun({}, loaded, outcome)).toBe(ends.length > 0)
-  expect(endRun.mock.calls.map(([, , , { code }, change]) => [code, ...Object.keys(change)])).toEqual(ends)
-  expect(matched()).toEqual(accounted)
+test('a held run opens an item if no later run brings its input again', () => {
+  const withItem = runKindSchema.options.filter((kind) => judgeHeldRun(kind, [HELD], 1).hasItem)
+  expect(withItem).toEqual(['form', 'message', 'event', 'call_retry', 'event_retry'])
 })
 
 test.each([
-  ['signed', [1]],
+  ['without holds', [], 1],
+  ['with a held call and a feed', [HELD], 2],
+  ['with a repeated call and a new one', [REPEATS], 2],
+])('a run %s goes on', (_, holds, reportCount) => {
+  expect(judgeHeldRun('message', holds, reportCount)).toBeUndefined()
+})
+
+test.each(runKindSchema.options)('a run of the kind %s that only repeats calls counts them as made, and opens an item', (kind) => {
+  expect(judgeHeldRun(kind, [REPEATS], 1)).toMatchObject({ why: { code: 'call_repeats' }, isRepeat: true, hasItem: true })
+})
+
+test('a run with a repeated and a held call keeps the state, and names both', () => {
+  const why = { code: 'calls_held', reason: 'Repeated. Held.', remedy: 'Look.' }
+  expect(judgeHeldRun('message', [REPEATS, HELD], 2)).toEqual({ why, isRepeat: false, hasItem: true })
+})
+
+test.each([
+  ['that has stored its state', {}, REPEATS.repeated],
+  ['that keeps the state', { isRepeat: false }, []],
+  ['whose state is not signed', { isSigned: false }, []],
+  ['that another process has ended', { isEnded: false }, []],
+])('the calls that are accounted for by a cancelled run %s', (_, facts, accounted) => {
+  expect(callsAccountedFor([REPEATS], { isRepeat: true, isSigned: true, isEnded: true, ...facts })).toEqual(accounted)
+})
+
+test.each([
+  ['signed', REPEATS.repeated],
   ['final', []],
-])('only the held reports fail, and with a state that is stored when %s they account for %j', async (stateStoredAt, accounted) => {
-  const { loaded, outcome, matched } = setUp([null, REPEATS])
-  vi.spyOn(policy, 'policyOfRun').mockReturnValue({})
-  vi.spyOn(policy, 'ruleOf').mockReturnValue({ stateStoredAt })
-  const advanceRun = vi.spyOn(advance, 'advanceRun').mockResolvedValue(true)
-  const unsent = outcome.reports.map((report) => ({ report }))
-  expect(await withoutHeldCalls({}, loaded, outcome, unsent)).toEqual([unsent[0]])
-  expect(advanceRun.mock.calls[0][1].events).toMatchObject([{ type: 'settlement.failed', data: { slot: 1, code: REPEATS, sent: false } }])
-  expect(matched()).toEqual(accounted)
+])('only the held reports fail, and with a state that is stored when %s they account for %j', (stateStoredAt, accounted) => {
+  const unsent = [0, 1].map((slot) => ({ report: { slot } }))
+  expect(splitHeldCalls(unsent, new Map([[1, REPEATS]]), { stateStoredAt })).toMatchObject({
+    free: [unsent[0]],
+    events: [{ type: 'settlement.failed', data: { slot: 1, code: 'call_repeats', sent: false } }],
+    accounted,
+  })
 })

@@ -1,10 +1,12 @@
 import { sightingSchema } from '../../../bricks/kit'
 import type { Outcome } from '../../protocol/attest/attestation'
+import type { UnknownCall } from '../../protocol/health/fence'
 import type { NewRunEvent } from '../../protocol/record/events'
 import { triggerItem } from '../../protocol/record/lost-work'
-import { isEventRun, RUN_KINDS } from '../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS, type RunKind } from '../../protocol/record/run-status'
 import type { RuntimeDeps } from '../deps'
 import { findCallHolds, matchCalls } from '../fence/check-calls'
+import type { CallHold } from '../fence/judge-call'
 import { advanceRun } from '../runs/advance'
 import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
@@ -16,6 +18,30 @@ import { completeStateProof, nullIfFault } from './adopt-delivery'
 
 const RESUBMIT_REMEDY = 'This run is not repeated, even if you resume calls. If its work is still missing, have it submitted as new work.'
 const RETRY_REMEDY = 'If its work is still missing, resume calls, and retry the event.'
+
+type Hold = CallHold & { repeated: UnknownCall[] }
+
+/**
+ * Decides how a run ends because of its holds. Returns undefined if one of its reports may still be made. `isRepeat` says that the run only
+ * repeats calls, so that its state counts them as made.
+ */
+export function judgeHeldRun(kind: RunKind, holds: readonly CallHold[], reportCount: number) {
+  const first = holds.find(({ code }) => code === 'calls_held') ?? holds[0]
+  if (!first || holds.length < reportCount) return undefined
+  const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
+  const isRepeat = first.code === 'call_repeats'
+  // The next scheduled run or block replaces this one.
+  const losesInput = RUN_KINDS[kind].hasOwnInput && kind !== 'block'
+  return { why, isRepeat, hasItem: isRepeat || losesInput }
+}
+
+/** Returns the unknown calls that a cancelled run accounts for. They then hold no other run, so a stored state must count them as made. */
+export function callsAccountedFor(
+  holds: readonly Hold[],
+  { isRepeat, isSigned, isEnded }: { isRepeat: boolean; isSigned: boolean; isEnded: boolean },
+): UnknownCall[] {
+  return isRepeat && isSigned && isEnded ? holds.flatMap(({ repeated }) => repeated) : []
+}
 
 function itemOfHeldRun(deps: RuntimeDeps, run: PreparedRun['run'], why: { code: string; reason: string }) {
   if (!isEventRun(run)) return triggerItem({ ...why, remedy: RESUBMIT_REMEDY })
@@ -31,42 +57,40 @@ function itemOfHeldRun(deps: RuntimeDeps, run: PreparedRun['run'], why: { code: 
 export async function cancelHeldRun(deps: RuntimeDeps, loaded: PreparedRun, outcome: Outcome): Promise<boolean> {
   const { run } = loaded
   const holds = [...(await findCallHolds(deps, loaded, outcome.reports)).values()]
-  const first = holds.find(({ code }) => code === 'calls_held') ?? holds[0]
-  if (!first || holds.length < outcome.reports.length) return false
-  const isRepeat = first.code === 'call_repeats'
+  const end = judgeHeldRun(run.kind, holds, outcome.reports.length)
+  if (!end) return false
+  const { why, isRepeat, hasItem } = end
   const { states } = isRepeat ? statesOf(outcome, run.prepared) : {}
   const attestations = states ? await completeStateProof(deps, loaded, []).catch(nullIfFault) : []
-  const why = { code: first.code, reason: holds.map(({ message }) => message).join(' '), remedy: first.remedy }
-  // The next scheduled run or block replaces this one.
-  const items = (isRepeat || (RUN_KINDS[run.kind].hasOwnInput && run.kind !== 'block')) && {
-    openItems: [isRepeat ? triggerItem(why) : itemOfHeldRun(deps, run, why)],
-  }
+  const items = hasItem && { openItems: [isRepeat ? triggerItem(why) : itemOfHeldRun(deps, run, why)] }
   const isEnded = await endRun(deps, run, 'cancelled', why, { ...items, ...(states && attestations && { states, attestations }) })
-  if (isEnded && isRepeat && attestations)
-    await matchCalls(
-      deps,
-      loaded,
-      holds.flatMap(({ repeated }) => repeated),
-    )
+  await matchCalls(deps, loaded, callsAccountedFor(holds, { isRepeat, isSigned: attestations !== null, isEnded }))
   return true
 }
 
 /** Fails the held calls among a run’s unsent reports, and returns the others. The run’s feeds and the next run then need not wait for them. */
 export async function withoutHeldCalls(deps: RuntimeDeps, loaded: PreparedRun, { reports }: Outcome, unsent: readonly SlotResult[]) {
   const holds = await findCallHolds(deps, loaded, unsent.length > 0 ? reports : [])
+  if (holds.size === 0) return unsent
+  const { free, events, accounted } = splitHeldCalls(unsent, holds, ruleOf(policyOfRun(deps.catalogue, loaded), reports))
+  if (events.length === 0) return unsent
+  await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
+  await matchCalls(deps, loaded, accounted)
+  return free
+}
+
+/** Splits unsent reports into the free ones and the failures of the held ones. Repeats are accounted for only if the state is already stored. */
+export function splitHeldCalls(
+  unsent: readonly SlotResult[],
+  holds: ReadonlyMap<number, Hold>,
+  { stateStoredAt }: Pick<ReturnType<typeof ruleOf>, 'stateStoredAt'>,
+) {
   const events = unsent.flatMap(({ report: { slot, chain, receiver } }): NewRunEvent[] => {
     const hold = holds.get(slot)
     if (!hold) return []
     const { code, message, remedy } = hold
     return [{ type: 'settlement.failed', data: { slot, chain, receiver, sent: false, code, message, remedy } }]
   })
-  if (events.length === 0) return unsent
-  await advanceRun(deps, { run: loaded.run.id, from: ['settling'], events })
-  if (ruleOf(policyOfRun(deps.catalogue, loaded), reports).stateStoredAt === 'signed')
-    await matchCalls(
-      deps,
-      loaded,
-      unsent.flatMap(({ report }) => holds.get(report.slot)?.repeated ?? []),
-    )
-  return unsent.filter(({ report }) => !holds.has(report.slot))
+  const accounted = stateStoredAt === 'signed' ? unsent.flatMap(({ report }) => holds.get(report.slot)?.repeated ?? []) : []
+  return { free: unsent.filter(({ report }) => !holds.has(report.slot)), events, accounted }
 }

@@ -13,10 +13,8 @@ import { drawOf, stateProof } from '../signer-sets/state-proof'
  * because members do not verify the same objects a second time.
  */
 export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier?: SharedTask): Promise<SharedTask> {
-  const { run, deployment, version, bundle, terms } = loaded
-  const { secrets: all } = bundle.content.permissions
-  // Operators read sources with the secrets on their nodes.
-  const names = all && operatorsOf(terms) ? secretNeeds(bundle.content, deps.catalogue, 'installation').map(({ name }) => name) : all
+  const { run, deployment, version, terms } = loaded
+  const names = secretNamesOf(deps.catalogue, loaded)
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
   const [carried, draw, newestAct, state, secrets, faults, ciphertexts, eventProof, watermark] = await Promise.all([
     deploymentOfTask(deps, loaded),
@@ -44,6 +42,12 @@ export async function memberTask(deps: RuntimeDeps, loaded: PreparedRun, earlier
     ...watermark,
     ...(eventProof && { eventProof }),
   }
+}
+
+/** Returns the names of the installation’s secrets that a run needs. Operators read sources with the secrets on their nodes. */
+export function secretNamesOf(catalogue: RuntimeDeps['catalogue'], { bundle, terms }: Pick<PreparedRun, 'bundle' | 'terms'>) {
+  const { secrets: all } = bundle.content.permissions
+  return all && operatorsOf(terms) ? secretNeeds(bundle.content, catalogue, 'installation').map(({ name }) => name) : all
 }
 
 function loadEventProof({ store }: RuntimeDeps, { run }: PreparedRun) {

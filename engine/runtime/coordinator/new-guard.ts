@@ -15,7 +15,7 @@ const guardsOf = (catalogue: Catalogue, { bundle }: LoadedVersion): string[] =>
   bundle.content.plan.steps.flatMap(({ id, brick, version }) => (findBrick(catalogue, brick, version)?.state?.preventsRepeats ? id : []))
 
 /** Whether a Perform once of `next` knows nothing of the calls of `earlier`: it is new or renamed, or the state was reset. */
-function hasNewGuard(catalogue: Catalogue, next: LoadedVersion, earlier: LoadedVersion): boolean {
+export function hasNewGuard(catalogue: Catalogue, next: LoadedVersion, earlier: LoadedVersion): boolean {
   if (next.terms.stateFrom !== undefined || dropsSimulatedState(earlier.terms, next.terms)) return true
   return guardsOf(catalogue, next).some((id) => !guardsOf(catalogue, earlier).includes(id))
 }

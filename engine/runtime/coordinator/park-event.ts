@@ -6,7 +6,7 @@ import type { ObservationRecord, RunChange } from '../../interfaces'
 import { headFailures } from '../../protocol/agree/common-cause'
 import { ARCHIVE_REMEDY } from '../../protocol/chain-watch/event-retry'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
-import { isEventRun, RUN_KINDS } from '../../protocol/record/run-status'
+import { isEventRun, RUN_KINDS, type RunKind } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import { optionalValuesOf } from '../../workflow/compile/optional-values'
 import type { RuntimeDeps } from '../deps'
@@ -23,10 +23,16 @@ const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boole
   code === 'block_pruned' ||
   ((code === 'rpc_error' || code === 'not_on_chain') && (isPrunedHistoryError({ message }) || message.includes('no longer keep')))
 
+/** Returns what becomes of a run whose event’s state is pruned, or undefined if a run of this kind has no event. */
+export function judgePrunedRun(kind: RunKind): 'parked' | 'refused' | undefined {
+  if (!isEventRun({ kind })) return undefined
+  return RUN_KINDS[kind].canPark ? 'parked' : 'refused'
+}
+
 /** Returns the functions that park a run, or undefined unless it has an event, a request or a threshold crossing. */
 export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
-  const { canPark } = RUN_KINDS[run.kind]
-  const watch = isEventRun(run) && triggerOf(bundle.content, deps.catalogue)?.watch
+  const verdict = judgePrunedRun(run.kind)
+  const watch = verdict && triggerOf(bundle.content, deps.catalogue)?.watch
   if (!watch) return undefined
   const { steps } = bundle.content.plan
   const optional = optionalValuesOf(steps, deps.catalogue)
@@ -50,7 +56,7 @@ export function parkingOf(deps: RuntimeDeps, { run, bundle }: PreparedRun) {
       const { block } = readSighting(watch.kind, run.input)
       const reason = `The event in block ${block.number} of ${watch.chain} needs an archive node: the RPC nodes of ${who} have pruned the state that its run reads.`
       const why = { code: 'event_pruned', reason, remedy: ARCHIVE_REMEDY }
-      if (!canPark) await endRun(deps, run, 'refused', why, progress)
+      if (verdict === 'refused') await endRun(deps, run, 'refused', why, progress)
       else {
         const items = openItemsOf(await loadEndFacts(deps, { run, end: 'refused', why }, {}, undefined))
         await advanceRun(deps, {

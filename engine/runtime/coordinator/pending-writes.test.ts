@@ -1,28 +1,20 @@
-import { expect, test, vi } from 'vitest'
-import * as feeds from '../../protocol/settle/feed-writes'
-import * as load from '../runs/load'
-import * as outcome from '../runs/outcome'
-import * as slotResults from '../runs/results/slot-results'
-import { describeUnminedBaseline } from './pending-writes'
+import { expect, test } from 'vitest'
+import { comparedWritesOf } from './pending-writes'
+
+/** The calldata of a feed’s `write(0, 0)`. */
+const payload = `0x8fe471cc${'00'.repeat(64)}`
 
 test.each([
-  ['that is still unsent', {}, 'Compared with the write of run 6, which had not reached Base.'],
-  ['that is mined by now', { slot: { state: 'delivered', settlement: { status: 'final', delivered: true } } }, ''],
-  ['that too few have signed', { signatures: 2 }, ''],
-  ['to another feed', { feed: '0x02' }, ''],
-  ['that a skipped gate has not read', { state: 'skipped' }, ''],
+  ['that a quorum has signed', {}, true],
+  ['that too few have signed', { signatures: 2 }, false],
+  ['to another feed', { receiver: '0x02' }, false],
+  ['that a skipped gate has not read', { state: 'skipped' }, false],
 ])(
-  'the note of a skipped run on an earlier write %s',
-  async (_, { slot = { state: 'unsent' }, signatures = 3, feed = '0x01', state = 'ok' }, note) => {
-    vi.spyOn(feeds, 'decodeFeedWrites').mockReturnValue([{ feed }])
-    vi.spyOn(load, 'loadRun').mockResolvedValue({ run: { number: 6, prepared: {} } })
-    vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({ reports: [] })
-    vi.spyOn(slotResults, 'loadSlotResults').mockResolvedValue([slot])
-    const pendingWrites = [{ chain: 'A', report: {}, signatures: Array(signatures) }]
+  'whether a run has compared its value with an earlier write %s',
+  (_, { signatures = 3, receiver = '0x01', state = 'ok' }, isCompared) => {
+    const pendingWrites = [{ chain: 'A', payload, report: { receiver }, signatures: Array(signatures) }]
     const run = { prepared: { pendingWrites, committee: { q: 3 }, targets: { feed: [{ chain: 'A', receiver: '0x01' }] } } }
     const loaded = { run, bundle: { content: { plan: { steps: [{ id: 'gate', guards: ['feed'] }] } } } }
-    expect(
-      await describeUnminedBaseline({ chains: new Map([['A', { settings: { name: 'Base' } }]]) }, loaded, { traces: { gate: { state } } }),
-    ).toBe(note)
+    expect(comparedWritesOf(loaded, { traces: { gate: { state } } })).toEqual(isCompared ? pendingWrites : [])
   },
 )

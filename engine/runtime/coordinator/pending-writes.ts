@@ -56,15 +56,21 @@ export async function findPendingWrites(
   return (await Promise.all(found)).flat().slice(0, MAX_PENDING_WRITES)
 }
 
-/** Says if a run has compared its value with a write that is not mined. Its bricks cannot tell such a write from the chain’s value. */
-export async function describeUnminedBaseline(deps: RuntimeDeps, { run, bundle }: PreparedRun, { traces }: TailResult): Promise<string> {
+/** Returns the pending writes that a run has compared its value with: a quorum has signed them, and a step that ran has read their feed. */
+export function comparedWritesOf({ run, bundle }: PreparedRun, { traces }: TailResult): PendingWrite[] {
   const { pendingWrites = [], targets, committee } = run.prepared
-  if (pendingWrites.length === 0) return ''
+  if (pendingWrites.length === 0) return []
   const guarded = bundle.content.plan.steps.flatMap(({ id, guards = [] }) => (traces[id]?.state === 'ok' ? guards : []))
   const compared = new Set(guarded.flatMap((node) => ownEntryOf(targets, node) ?? []).map(feedIdOf))
-  for (const { chain, payload, report, signatures } of pendingWrites) {
+  return pendingWrites.filter(({ chain, payload, report, signatures }) => {
     const writes = decodeFeedWrites({ payload, receiver: report.receiver })
-    if (signatures.length < committee.q || !writes.some(({ feed }) => compared.has(feedIdOf({ chain, receiver: feed })))) continue
+    return signatures.length >= committee.q && writes.some(({ feed }) => compared.has(feedIdOf({ chain, receiver: feed })))
+  })
+}
+
+/** Says if a run has compared its value with a write that is not mined. Its bricks cannot tell such a write from the chain’s value. */
+export async function describeUnminedBaseline(deps: RuntimeDeps, loaded: PreparedRun, tail: TailResult): Promise<string> {
+  for (const { chain, report } of comparedWritesOf(loaded, tail)) {
     const earlier = await loadRun(deps, report.run, ['settling'])
     if (!earlier || !isPrepared(earlier)) continue
     const reports = (await outcomeOf(deps, earlier)).reports.filter(({ slot }) => slot === report.slot)

@@ -62,6 +62,13 @@ export async function recheckDeployment(deps: RuntimeDeps, loaded: LoadedRun): P
   return null
 }
 
+/**
+ * Returns the time until which a run may wait for a transient fault, in Unix ms. A queued run waits for longer than `maxWaitMs`, because no
+ * later run would do its work, and the next one in the queue would meet the same fault.
+ */
+export const waitLimitMs = ({ kind, dueMs, createdMs }: LoadedRun['run'], maxWaitMs: number): number =>
+  RUN_KINDS[kind].isQueued ? dueMs + OLDEST_DUE_MS : createdMs + maxWaitMs
+
 /** Postpones a run that could not be prepared while its fault may be transient, and otherwise ends it. */
 export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault: Fault) {
   const { run, terms } = loaded
@@ -73,8 +80,7 @@ export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault:
   if (code === 'run_overtaken') return endRun(deps, run, 'skipped', { reason: message, code, remedy })
   const { awaited, extraMs } = WAITS[code] ?? { awaited: 'its operators are registered on chain', extraMs: 0 }
   const isOutdated = (code === 'state_reserved' || code === 'state_unavailable') && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
-  // No later run would do a queued run’s work, and the next one in the queue would meet the same fault.
-  const isInTime = isQueued ? nowMs <= run.dueMs + OLDEST_DUE_MS : !isOutdated && nowMs <= run.createdMs + terms.validityMs + extraMs
+  const isInTime = (isQueued || !isOutdated) && nowMs <= waitLimitMs(run, terms.validityMs + extraMs)
   const mayWait = retry && isInTime
   if (code === 'set_unvouched' && !(mayWait && (isQueued || fault instanceof TransientShortfall)))
     return endRun(deps, run, 'refused', { reason: message, code, remedy: UNSIGNED_REMEDY })

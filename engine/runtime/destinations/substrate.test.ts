@@ -1,47 +1,35 @@
-import { expect, test, vi } from 'vitest'
-import * as payloads from '../../../bricks/kit/substrate/call-payload'
+import { expect, test } from 'vitest'
+import { writeCallPayload } from '../../../bricks/kit/substrate/call-payload'
 import { CHAINS } from '../../protocol/delivery/workflows.fixture'
-import * as lost from '../relayer/lost-deliveries'
-import * as advance from '../runs/advance'
-import * as load from '../runs/load'
-import * as confirm from '../runs/results/confirm-delivery'
-import { recordMarkedRun } from '../substrate/settlements'
-import { NODE_DOWN } from '../testing/stand-ins.fixture'
-import { substrateDestination } from './substrate'
+import { isComparableCall } from '../substrate/comparable-call'
+import { idOf, NODE_DOWN } from '../testing/stand-ins.fixture'
+import { substrateDestination, unsentEventOf } from './substrate'
 
-const failure = { code: 'call_differs', slot: 0 }
+const call = { pallet: 'System', name: 'remark', meaning: idOf(1), args: '0x00' }
+const [FEED, CALL, PROXY_CALL] = ['0x8fe471cc', writeCallPayload(call), writeCallPayload({ ...call, onBehalfOf: idOf(2) })]
+const slotOf = (payload) => ({ report: { slot: 0, chain: CHAINS.S, anchor: idOf(3), receiver: '0x00000007', payload } })
 
-function setUp({ call, isDifferent }) {
-  vi.spyOn(payloads, 'readCallPayload').mockReturnValue(call)
-  vi.spyOn(confirm, 'confirmDelivery').mockResolvedValue(isDifferent ? { failure } : {})
-  const advanceRun = vi.spyOn(advance, 'advanceRun').mockResolvedValue(true)
-  const deps = { store: { queueSettlements: vi.fn() }, clock: { nowMs: () => 0 }, substrateChains: new Map([[CHAINS.S, {}]]) }
-  return {
-    deps,
-    lastEvent: () => advanceRun.mock.lastCall?.[1].events.map(({ type, data }) => (type === 'settlement.failed' ? data.code : type)).at(-1),
-  }
-}
-
-test.each([
-  ['a feed', { isDifferent: true }, 'settlement.skipped'],
-  ['the same call', { call: {} }, 'settlement.skipped'],
-  ['another call', { call: {}, isDifferent: true }, 'call_differs'],
-  ['a call for another account', { call: { onBehalfOf: '0x01' } }, 'call_not_repeated'],
-  ['a call while the chain is down', { call: {}, isDown: true }, undefined],
-])('a run that the chain has carried before a restore does not send %s', async (_, given, event) => {
-  const { deps, lastEvent } = setUp(given)
-  vi.spyOn(lost, 'findFirstDelivery').mockImplementation(async () => (given.isDown ? Promise.reject(NODE_DOWN) : {}))
-  const { hasProgressed } = await substrateDestination.deliver(deps, { run: {} }, [{ report: { slot: 0, chain: CHAINS.S } }])
-  expect([lastEvent(), hasProgressed, deps.store.queueSettlements.mock.lastCall?.[0] ?? []]).toEqual([event, !given.isDown, []])
+test('only a call of the deployment’s own account is compared with its run’s mark', () => {
+  expect([FEED, CALL, PROXY_CALL].map(isComparableCall)).toEqual([false, true, false])
 })
 
 test.each([
-  ['a feed', { isDifferent: true }, 'settlement.final'],
-  ['the same call', { call: {} }, 'settlement.final'],
-  ['another call', { call: {}, isDifferent: true }, 'call_differs'],
-])('how a queued run ends whose mark someone else has set, with %s', async (_, given, event) => {
-  const { deps, lastEvent } = setUp(given)
-  vi.spyOn(load, 'loadRun').mockResolvedValue({ run: { prepared: {} } })
-  await recordMarkedRun(deps, [{ slot: 0 }], { number: 1 })
-  expect(lastEvent()).toBe(event)
+  ['a feed', FEED, undefined, 'settlement.skipped'],
+  ['the same call', CALL, undefined, 'settlement.skipped'],
+  ['another call', CALL, { code: 'call_differs' }, 'call_differs'],
+  ['a call for another account', PROXY_CALL, undefined, 'call_not_repeated'],
+])('a run that the chain has carried before a restore does not send %s', (_, payload, failure, event) => {
+  const { type, data } = unsentEventOf({}, { run: {} }, slotOf(payload), { wasDelivered: true, failure })
+  expect(type === 'settlement.failed' ? data.code : type).toBe(event)
+})
+
+test('after a restore, a call waits while its chain is down', async () => {
+  const substrateChains = new Map([[CHAINS.S, { final: () => Promise.reject(NODE_DOWN) }]])
+  const loaded = { run: { turn: 'active', dueMs: 1_000 }, terms: { validityMs: 1 } }
+  expect(await substrateDestination.deliver({ substrateChains, gaps: [{ fromMs: 500, toMs: 900 }] }, loaded, [slotOf(CALL)])).toMatchObject(
+    {
+      hasProgressed: false,
+      failures: [{ reason: 'The node is down. Wait.' }],
+    },
+  )
 })

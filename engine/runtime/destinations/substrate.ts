@@ -16,6 +16,7 @@ import { confirmDelivery, needsComparison } from '../runs/results/confirm-delive
 import type { SlotResult } from '../runs/results/slot-results'
 import { targetReaderOf } from '../runs/target-reader'
 import { unknownChainFault } from '../runs/targets'
+import { isComparableCall } from '../substrate/comparable-call'
 import { watchSubstrateChains } from '../substrate/watch-substrate-chains'
 import type { Destination } from './destination'
 
@@ -86,18 +87,28 @@ export const substrateDestination: Destination = {
 
 async function listUnsentEvents(deps: RuntimeDeps, loaded: PreparedRun, slots: readonly SlotResult[]) {
   const first = slots[0] ? await findFirstDelivery(deps, loaded, slots[0].report) : null
-  return (await Promise.all(slots.map((slot) => unsentEventOf(deps, loaded, slot, first !== null)))).flatMap((event) => event ?? [])
+  const wasDelivered = first !== null
+  async function eventOf(slot: SlotResult) {
+    const found = wasDelivered && isComparableCall(slot.report.payload) ? await confirmDelivery(deps, loaded, slot.report) : undefined
+    return unsentEventOf(deps, loaded, slot, { wasDelivered, failure: found?.failure })
+  }
+  return (await Promise.all(slots.map(eventOf))).flatMap((event) => event ?? [])
 }
 
-/** Returns the event of a report that must not be sent. `wasDelivered` says whether the chain delivered its run before a restore. */
-async function unsentEventOf(deps: RuntimeDeps, loaded: PreparedRun, result: SlotResult, wasDelivered: boolean) {
+/**
+ * Returns the event of a report that must not be sent. `wasDelivered` says whether the chain delivered its run before a restore, and
+ * `failure` why that delivery does not count as this report’s.
+ */
+export function unsentEventOf(
+  deps: RuntimeDeps,
+  loaded: PreparedRun,
+  result: SlotResult,
+  { wasDelivered, failure }: { wasDelivered: boolean; failure: FailedDelivery | undefined },
+) {
   const { slot, chain, receiver, payload } = result.report
-  const call = readCallPayload(payload)
-  if (wasDelivered && !call?.onBehalfOf) {
-    const failure = call && (await confirmDelivery(deps, loaded, result.report)).failure
-    if (failure) return { type: 'settlement.failed', data: failure } as const
+  if (failure) return { type: 'settlement.failed', data: failure } as const
+  if (wasDelivered && !readCallPayload(payload)?.onBehalfOf)
     return { type: 'settlement.skipped', data: { slot, chain, receiver, hash: '', isRelayed: true } } as const
-  }
   const data = refusalOf(deps, loaded, result, wasDelivered)
   return data && ({ type: 'settlement.failed', data } as const)
 }

@@ -1,7 +1,6 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { idOf } from '../testing/stand-ins.fixture'
-import * as schedules from './read-schedules'
-import { tick } from './tick'
+import { moveOf } from './tick'
 
 test.each([
   ['that is on time', 30, {}, ['30-30 delay']],
@@ -10,13 +9,8 @@ test.each([
   ['that has lost its last time to an outage', 10, { wasDown: true, lost: 'too_old' }, ['10-29 downtime', '30-30 downtime']],
   ['that has no room after an outage', 30, { wasDown: true, lost: 'crowded' }, ['30-30 delay']],
   ['that pays nothing', 10, { hasPaydays: false }, undefined],
-])('the paydays of a schedule %s', async (_, nextMs, { hasPaydays = true, lost = null, wasDown = false }, paydays) => {
+])('the paydays of a schedule %s', (_, nextMs, { hasPaydays = true, lost = null, wasDown = false }, paydays) => {
   const cursor = { deployment: idOf(1), nextMs }
   const entry = { cursor, hasPaydays, trigger: { wake: {} }, turn: { dueMs: 30, nextMs: 40, lost, wasDown } }
-  vi.spyOn(schedules, 'readSchedules').mockResolvedValue([entry])
-  const store = { due: async () => ({ cursors: [cursor], nextMs: null, underWay: 0 }), moveCursors: vi.fn(async () => []) }
-  await tick({ store, clock: { nowMs: () => 30, monotonicMs: () => 0 } })
-  expect(store.moveCursors.mock.lastCall[0][0].paydays?.map(({ fromMs, untilMs, cause }) => `${fromMs}-${untilMs} ${cause}`)).toEqual(
-    paydays,
-  )
+  expect(moveOf(entry, 30).paydays?.map(({ fromMs, untilMs, cause }) => `${fromMs}-${untilMs} ${cause}`)).toEqual(paydays)
 })

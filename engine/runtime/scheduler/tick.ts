@@ -130,7 +130,8 @@ function paydaysOf({ cursor, turn: { dueMs, wasDown, lost } }: DueDeployment): N
   return cursor.nextMs < dueMs ? [{ fromMs: cursor.nextMs, untilMs: dueMs - 1, cause: wasDown ? 'downtime' : 'delay' }, own] : [own]
 }
 
-function moveOf(entry: DueDeployment, nowMs: number, delayMs = 0): CursorMove {
+/** Returns the update that moves a due deployment’s cursor on, with the runs that it stores. */
+export function moveOf(entry: DueDeployment, nowMs: number, delayMs = 0): CursorMove {
   const { cursor, trigger, exclusive, turn } = entry
   const { deployment, version } = cursor
   const { dueMs, nextMs, lost } = turn

@@ -8,6 +8,7 @@ import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { isPrepared, loadRun } from '../runs/load'
 import { confirmDelivery } from '../runs/results/confirm-delivery'
+import { isComparableCall } from './comparable-call'
 
 /** Why a delivery failed. */
 export type Failure = Pick<FailedDelivery, 'code' | 'message' | 'remedy'>
@@ -90,8 +91,7 @@ export async function recordMarkedRun(deps: RuntimeDeps, rows: readonly Settleme
   for (const row of rows) {
     const loaded = await loadRun(deps, row.run, ['settling'])
     if (!loaded || !isPrepared(loaded)) return
-    const call = readCallPayload(row.payload)
-    const failure = call && !call.onBehalfOf && (await confirmDelivery(deps, loaded, row)).failure
+    const failure = isComparableCall(row.payload) && (await confirmDelivery(deps, loaded, row)).failure
     if (failure) await abandon(deps, [row], failure)
     else await markExecuted(deps, [row], rows, { hash: row.txHash ?? row.run, inclusion, fee: 0n, isFinal: true })
   }

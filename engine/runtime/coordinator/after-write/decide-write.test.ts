@@ -1,12 +1,5 @@
-import { expect, test, vi } from 'vitest'
-import * as destinations from '../../destinations'
-import * as deliveries from '../../runs/delivered'
-import * as outcome from '../../runs/outcome'
-import * as confirm from '../../runs/results/confirm-delivery'
-import * as slotResults from '../../runs/results/slot-results'
-import * as readers from '../../runs/target-reader'
-import { resultOrCode } from '../../testing/stand-ins.fixture'
-import { combineTargetResults, decideWrite } from './decide-write'
+import { expect, test } from 'vitest'
+import { combineTargetResults, judgeTarget } from './decide-write'
 
 const delivered = { transaction: '0x01' }
 const failed = { reason: 'The vault is locked.' }
@@ -33,15 +26,12 @@ test.each([
   ['cannot be compared yet', { found: taken('call_unverified') }, undefined],
   ['cannot be compared after its expiry', { found: taken('call_unverified'), wasDelivered: true }, 'write_result_unknown'],
   ['was held as a repeat', { wasDelivered: false, slot: { failure: { code: 'call_repeats' } } }, 'write_result_unknown'],
-  ['has other items in another transaction', { found: { hash: '0x02' }, slot: mismatch }, 'write_result_unknown'],
-  ['has other items in its own transaction', { found: { hash: '0x01' }, slot: mismatch }, 'delivered'],
-])('the result of a write whose call %s', async (_, { found = null, wasDelivered, slot }, expected) => {
-  const report = { node: 'pay', receiver: '0x77' }
-  vi.spyOn(outcome, 'outcomeOf').mockResolvedValue({ reports: [report] })
-  vi.spyOn(slotResults, 'loadSlotResults').mockResolvedValue([{ state: 'failed', report, ...slot }])
-  vi.spyOn(deliveries, 'deliveryOf').mockReturnValue({})
-  vi.spyOn(readers, 'targetReaderOf').mockReturnValue({ wasDelivered: async () => wasDelivered })
-  vi.spyOn(destinations, 'destinationOf').mockReturnValue({ findDelivery: async () => found })
-  vi.spyOn(confirm, 'confirmDelivery').mockResolvedValue(taken('call_differs'))
-  expect(await resultOrCode(decideWrite({}, { run: {} }, 'pay').then((result) => result?.kind))).toBe(expected)
+  ['has other items in another transaction', { found: { hash: '0x02' }, slot: mismatch, isOtherCall: true }, 'write_result_unknown'],
+  ['has other items in its own transaction', { found: { hash: '0x01' }, slot: mismatch, isOtherCall: true }, 'delivered'],
+  ['seems to have other items, but compares as the same', { found: { hash: '0x02' }, slot: mismatch }, 'delivered'],
+])('the result of a write whose call %s', (_, { found = null, wasDelivered, isOtherCall = false, slot }, expected) => {
+  const result = { state: 'failed', report: { receiver: '0x77' }, ...slot }
+  const judge = () => combineTargetResults([judgeTarget(result, { found, wasDelivered, isOtherCall })])?.kind
+  if (expected === 'write_result_unknown') expect(judge).toThrow(expect.objectContaining({ code: expected }))
+  else expect(judge()).toBe(expected)
 })
