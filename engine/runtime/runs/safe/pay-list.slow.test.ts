@@ -1,4 +1,4 @@
-import { encodeFunctionData, keccak256, parseEther, stringToHex } from 'viem'
+import { encodeFunctionData, keccak256, parseEther, stringToHex, zeroHash } from 'viem'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
@@ -18,6 +18,7 @@ import { openSafe } from '../../testing/safe.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { senderKey, signedMessage, started } from '../../testing/webhook.fixture'
 import { openPayments, payeeOf } from './payments.fixture'
+import { replaySignedCalls } from './signed-calls'
 
 const payments = await openPayments()
 afterAll(() => payments.close())
@@ -59,7 +60,20 @@ test(`${ROWS} rows are paid at once, count towards no limit afterwards, and thei
 test('rows that cannot be paid hold up only themselves, have one item each, and outlive the list', async () => {
   const job = await openJob({ operators: [] })
   const amounts = { 1: '600', 2: '600', 3: 'ten', 4: '5' }
-  const { run } = await job.run(amounts)
+  const id = await job.start(amounts)
+  expect([await replaySignedCalls(deps, id), await replaySignedCalls(deps, zeroHash)], 'no committee, and no run').toEqual([
+    undefined,
+    undefined,
+  ])
+  const { run } = await job.finish(id)
+  expect(await replaySignedCalls(deps, id)).toMatchObject({
+    reports: [{ slot: 0, chain: CHAIN }],
+    items: ['1', '2', '3', '4'].map((id) => ({ id, key: keccak256(stringToHex(id)) })),
+    held: [
+      { id: '2', note: expect.stringMatching(/^Held back: .*600/) },
+      { id: '3', note: expect.stringContaining('“ten”') },
+    ],
+  })
   expect(await job.result(run.id)).toMatchObject({
     outputs: { paid: ['1', '4'], summary: 'Paid 2 items: 1, 4. 2 items of the list are not paid.' },
   })

@@ -1,5 +1,7 @@
 import type { Hex } from 'viem'
+import type { AccountList } from '../../../../bricks/kit/definition/account'
 import { rowsAt } from '../../../protocol/agree/due-rows'
+import type { SlotReport } from '../../../protocol/attest/attestation'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import type { RuntimeDeps } from '../../deps'
@@ -20,17 +22,20 @@ export async function replaySignedCalls(deps: Pick<RuntimeDeps, 'store' | 'catal
   const loaded = run && (await withVersion(deps, run))
   if (!loaded || !isPrepared(loaded)) return undefined
   const [{ reports, lists = [] }, { otherRows = {} }] = await Promise.all([outcomeOf(deps, loaded), agreementOf(deps, id)])
-  const batches = reports.filter((report) => batchOf(report))
-  const slotOfEachStep = new Map(batches.map(({ node, slot }) => [node, slot])).values()
-  const names = await Promise.all([...slotOfEachStep].map((slot) => loadBatchNames(deps, loaded, slot)))
+  const { batches, slotOfEachStep } = findBatches(reports)
+  const names = await Promise.all(slotOfEachStep.map((slot) => loadBatchNames(deps, loaded, slot)))
   return {
     reports: batches.map(({ slot, chain, payload }) => ({ slot, chain, payload })),
     items: names.flatMap(({ ids }) => [...ids].map(([key, name]) => ({ key, id: name }))),
-    held: [...lists].flatMap(([node, list]) =>
-      rowsAt(list, ownEntryOf(otherRows, node)?.held ?? []).map((row) => ({
-        id: row.id,
-        note: row.refusal?.message ?? `Held back: ${list.describe(row)}.`,
-      })),
-    ),
+    held: [...lists].flatMap(([node, list]) => describeHeldRows(list, ownEntryOf(otherRows, node)?.held ?? [])),
   }
 }
+
+/** Returns the reports to Safes, and one slot for each of their steps. Any slot of a list names all its ids. */
+export function findBatches(reports: readonly SlotReport[]): { batches: SlotReport[]; slotOfEachStep: number[] } {
+  const batches = reports.filter((report) => batchOf(report))
+  return { batches, slotOfEachStep: [...new Map(batches.map(({ node, slot }) => [node, slot])).values()] }
+}
+
+const describeHeldRows = (list: AccountList, positions: number[]): SignedCalls['held'] =>
+  rowsAt(list, positions).map((row) => ({ id: row.id, note: row.refusal?.message ?? `Held back: ${list.describe(row)}.` }))
