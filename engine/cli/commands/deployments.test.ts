@@ -1,26 +1,39 @@
-import { expect, test, vi } from 'vitest'
-import * as control from '../deploying/control-deployment'
-import * as keys from '../deploying/read-key'
-import * as remote from '../remote'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, expect, test, vi } from 'vitest'
+import { idOf } from '../../runtime/testing/stand-ins.fixture'
+import { setStatus } from '../deploying/control-deployment'
+import { readKey } from '../deploying/read-key'
+import { serveReplies } from '../remote.fixture'
 import { command } from './deployments'
 
 const id = `0x${'01'.repeat(32)}`
-const item = { runId: '0x02', runNumber: 7, slot: -1, kind: 'trigger', openedMs: 0, validUntilMs: null, reason: '', remedy: '' }
+const item = { runId: idOf(2), runNumber: 7, slot: -1, kind: 'trigger', openedMs: 0, validUntilMs: null, reason: '', remedy: '' }
 
-/** Runs the command against a client with one open item, and returns that client and the output. */
-async function run([action, ...args]: string[], fields = {}, methods = {}) {
+const folder = mkdtempSync(path.join(tmpdir(), 'phat-deployments-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const keyFile = path.join(folder, 'owner.key')
+writeFileSync(keyFile, '03'.repeat(32), { mode: 0o600 })
+const { owner } = await readKey({ 'key-file': keyFile })
+
+/** Runs the command against an API with one open item, and returns the output, and the bodies that were sent to an operation. */
+async function run([action, ...args]: string[], fields = {}, replies = {}) {
   const lines: string[] = []
   for (const method of ['log', 'error'] as const) vi.spyOn(console, method).mockImplementation((line) => void lines.push(line))
-  const client = {
-    paginate: () => [{ ...item, ...fields }],
-    getDeployment: async () => ({ health: {} }),
-    dismissOpenItems: vi.fn(async () => ({ dismissed: 0 })),
-    ...methods,
-  }
-  vi.spyOn(remote, 'connect').mockReturnValue({ client, url: 'https://phat.invalid' })
-  vi.spyOn(keys, 'readKey').mockResolvedValue({ owner: '0x03' })
-  await command.run([action, id, '--key-file', 'key', ...args])
-  return { client, output: lines.join('\n') }
+  const requests = serveReplies({
+    getHealth: { instance: 'test' },
+    openOwnerSession: {},
+    listOpenItems: { items: [{ ...item, ...fields }] },
+    getOwner: { nextNonce: 1, nowMs: 0 },
+    getDeployment: { id, owner, instance: 'test', name: 'Feed', status: 'running', health: {} },
+    runDeployment: { runId: '0x04' },
+    dismissOpenItems: { dismissed: 0 },
+    ...replies,
+  })
+  await command.run([action, id, '--key-file', keyFile, ...args])
+  const sentTo = (name: string) => requests.filter(({ operation }) => operation === name).map(({ body }) => body)
+  return { sentTo, output: lines.join('\n') }
 }
 
 test.each([
@@ -31,26 +44,31 @@ test.each([
 
 test.each([
   [[], {}, {}],
-  [['--unpaid'], {}, { unpaid: true }],
+  [['--unpaid'], { slot: 0 }, { unpaid: true }],
   [[], { paydayMs: 5 }, { paydayMs: 5 }],
 ])('a retry with %j of an item with %j signs %j', async (args, fields, signed) => {
-  const startRun = vi.spyOn(control, 'startRun').mockResolvedValue({ runId: '0x04' })
-  await run(['retry', '--item', '7', '--json', ...args], { canRetry: true, ...fields })
-  expect(startRun.mock.calls[0][3]).toEqual({ run: item.runId, slot: -1, ...signed })
+  const { slot = -1 } = fields
+  const replies = { previewRetry: { readsAgain: false, calls: [] } }
+  const { sentTo } = await run(['retry', '--item', slot < 0 ? '7' : `7/${slot}`, '--json', ...args], { canRetry: true, ...fields }, replies)
+  const [
+    {
+      signed: { act },
+    },
+  ] = sentTo('runDeployment')
+  expect(act).toMatchObject({ action: 'retry', run: item.runId, slot })
+  expect({ unpaid: act.unpaid, paydayMs: act.paydayMs }).toEqual(signed)
 })
 
 test('a retry prints the stored values before it signs them, each on one line', async () => {
-  vi.spyOn(control, 'startRun').mockResolvedValue({ runId: '0x04' })
-  const previewRetry = async () => ({ readsAgain: false, calls: [{ id: 'a\nb', summary: 'Send 5 TEST to 0x05' }] })
+  const previewRetry = { readsAgain: false, calls: [{ id: 'a\nb', summary: 'Send 5 TEST to 0x05' }] }
   const { output } = await run(['retry', '--item', '7/0'], { canRetry: true, slot: 0 }, { previewRetry })
   expect(output.split('\n').slice(1)).toEqual(['  Id "a\\nb": Send 5 TEST to 0x05', 'Started the run 0x04.'])
 })
 
 test('the retry of a polled list signs a manual run, which nodes of earlier releases accept', async () => {
-  const startRun = vi.spyOn(control, 'startRun').mockResolvedValue({ runId: '0x04' })
-  const previewRetry = async () => ({ readsAgain: true, calls: [] })
-  await run(['retry', '--item', '7/0'], { canRetry: true, readsAgain: true, slot: 0 }, { previewRetry })
-  expect(startRun.mock.calls[0][3]).toBeUndefined()
+  const previewRetry = { readsAgain: true, calls: [] }
+  const { sentTo } = await run(['retry', '--item', '7/0'], { canRetry: true, readsAgain: true, slot: 0 }, { previewRetry })
+  expect(sentTo('runDeployment')).toMatchObject([{ signed: { act: { action: 'run' } } }])
 })
 
 test.each([
@@ -64,18 +82,18 @@ test.each([
 
 test('calls are resumed only for a named item, and dismissing says that it does not resume them', async () => {
   const held = { item, total: 1, unknown: [{ timeMs: 0, summary: 'A payment', delivered: false, hash: '0x05' }], next: [] }
-  const shown = await run(['resume-calls'], {}, { reviewHeldCalls: async () => held })
+  const shown = await run(['resume-calls'], {}, { reviewHeldCalls: held })
   expect(shown.output).toMatch(/record here: 1.*A payment \(reverted\).*--item 7/s)
-  expect(shown.client.dismissOpenItems).not.toHaveBeenCalled()
-  const { client } = await run(['resume-calls', '--item', '7'])
-  expect(client.dismissOpenItems).toHaveBeenCalledWith({ params: { id }, body: { runId: item.runId, slot: -1, resume: true } })
+  expect(shown.sentTo('dismissOpenItems')).toEqual([])
+  const { sentTo } = await run(['resume-calls', '--item', '7'])
+  expect(sentTo('dismissOpenItems')).toEqual([{ runId: item.runId, slot: -1, resume: true }])
   expect((await run(['dismiss', '--item', '7'], { holdsCalls: true })).output).toContain('the calls stay on hold')
 })
 
 test('the checklist records a consumer only if one is given', async () => {
-  const methods = { setConsumer: vi.fn(), getChecklist: async () => ({ items: [] }) }
-  for (const args of [[], ['--consumer', 'none']]) await run(['checklist', ...args], {}, methods)
-  expect(methods.setConsumer.mock.calls).toEqual([[{ params: { id }, body: { consumer: null } }]])
+  const replies = { setConsumer: {}, getChecklist: { items: [] } }
+  const recordedBy = async (...args: string[]) => (await run(['checklist', ...args], {}, replies)).sentTo('setConsumer')
+  expect([await recordedBy(), await recordedBy('--consumer', 'none')]).toEqual([[], [{ consumer: null }]])
 })
 
 test.each([
@@ -93,7 +111,7 @@ test.each([
     getDeployment: async () => ({ id, owner: id, instance: 'test', name: 'Feed', status, consumer }),
     [`${action}Deployment`]: send,
   }
-  await control.setStatus(client, { owner: id, address: `0x${'01'.repeat(20)}`, sign: (act) => act }, action, { id })
+  await setStatus(client, { owner: id, address: `0x${'01'.repeat(20)}`, sign: (act) => act }, action, { id })
   expect(error.mock.calls.join('\n')).toMatch(warning)
   expect(send).toHaveBeenCalledOnce()
 })
