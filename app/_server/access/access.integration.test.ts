@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { inSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
-import * as bundles from '../bundles/bundles'
 import { database } from '../database'
-import * as installationModule from '../installation'
-import { useTestDatabase } from '../test-api'
+import { installation } from '../installation'
+import { isOwnerOrAdmin } from '../safe-grants/shortfalls'
+import { serveInstallation } from '../testing/installed.fixture'
 import { hashWithAccessToken, tokenIdOf } from './access-token'
 import { authorize, authorizeBody } from './authorize'
-import { outcomeOf, requestFrom } from './callers.fixture'
+import { credentialRow, guestWith, memberWith, outcomeOf, requestFrom, withReadOnlyToken } from './callers.fixture'
 import { createCredential, currentTokenFilter, findCredentials, hashSecret, hasSecretFormat, revokeCredentials } from './credential-rows'
 import { hiddenDeployments, hiddenWorkflows, visibleDeploymentsFilter } from './hidden'
 import * as ownerSession from './owner-session'
@@ -18,18 +18,21 @@ import { findWithheldDeployments, isWithheld } from './withheld'
 const [NOW, DAY] = [1_800_000_000_000, 86_400_000]
 const TOKEN_ID = tokenIdOf('token')
 const from = (caller: keyof typeof CALLERS) => requestFrom(CALLERS[caller])
+function ownerCookie(...fields: (string | number)[]) {
+  const text = [OWNER, ...fields].join('.')
+  return `phat_owner=${text}.${installation().authenticate(text)[0]}`
+}
 const idsOf = (rows: { id: string }[]) => rows.map(({ id }) => id).sort()
 
-let testDatabase: Awaited<ReturnType<typeof useTestDatabase>>
+let served: Awaited<ReturnType<typeof serveInstallation>>
 beforeAll(async () => {
-  testDatabase = await useTestDatabase()
+  served = await serveInstallation({ isRunning: false })
   await insertTeam(database())
 })
-afterAll(() => testDatabase?.drop())
+afterAll(() => served?.close())
 beforeEach(() => {
   vi.stubEnv('PHAT_ACCESS_TOKEN', 'token')
   vi.spyOn(Date, 'now').mockReturnValue(NOW)
-  vi.spyOn(bundles, 'bundleFacts').mockResolvedValue(new Map(['plain', 'secret'].map((id) => [id, { usesSecrets: id === 'secret' }])))
 })
 
 test.each([
@@ -47,7 +50,7 @@ test.each([
   const roles = await workflowRoles(CALLERS[caller], ['open', 'locked', 'hidden', 'missing'])
   expect(Object.fromEntries(roles)).toStrictEqual({ open, locked, hidden })
   expect(await canEditAnyWorkflow(CALLERS[caller])).toBe(canEdit)
-  expect(await hiddenWorkflows(from(caller))).toEqual(hidden === null ? ['hidden'] : [])
+  expect(await hiddenWorkflows(await from(caller))).toEqual(hidden === null ? ['hidden'] : [])
 })
 
 test.each([
@@ -76,8 +79,8 @@ test.each([
   ['an assigned viewer’s guest', 'deployment:d-hidden', null, 'viewer'],
   ['an excluded editor’s guest', 'deployment:d-hidden', null, null],
 ] as const)('the role of %s on %s is %s, and %s where links count', async (caller, subject, role, roleByLink) => {
-  expect(await roleOn(from(caller), subject)).toBe(role)
-  expect(await roleOn(from(caller), subject, { byLink: true })).toBe(roleByLink)
+  expect(await roleOn(await from(caller), subject)).toBe(role)
+  expect(await roleOn(await from(caller), subject, { byLink: true })).toBe(roleByLink)
 })
 
 test.each([
@@ -85,20 +88,19 @@ test.each([
   ['a workflow’s admin', 'admin'],
   ['a workflow’s guest', null],
 ] as const)('%s with an owner session has the role %s on that owner’s hidden deployment', async (caller, role) => {
-  vi.spyOn(ownerSession, 'findSignedInOwner').mockResolvedValue(OWNER)
-  expect(await roleOn(from(caller), 'deployment:d-hidden')).toBe(role)
+  expect(await roleOn(await requestFrom(CALLERS[caller], ownerCookie(NOW + 1)), 'deployment:d-hidden')).toBe(role)
 })
 
 test('a workflow is never mistaken for a run with the same id', async () => {
   expect(await deploymentOf('workflow:r-hidden')).toBeNull()
-  expect(await isWithheld(from('a viewer'), 'workflow:r-hidden')).toBe(false)
+  expect(await isWithheld(await from('a viewer'), 'workflow:r-hidden')).toBe(false)
 })
 
 test.each([
   ['run:r-hidden', 'This run is not shared with you.'],
   ['workflow:locked', 'You are a viewer of this workflow, and this action requires an editor.'],
 ])('a missing role on %s is explained', async (subject, message) => {
-  await expect(requireRole(from('an editor'), 'editor', subject)).rejects.toMatchObject({ code: 'role_missing', message })
+  await expect(requireRole(await from('an editor'), 'editor', subject)).rejects.toMatchObject({ code: 'role_missing', message })
 })
 
 test.each([
@@ -111,10 +113,10 @@ test.each([
   ['an admin’s read-only token', ['d-foreign', 'd-hidden'], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
   ['a deployment’s guest', ['d-foreign', 'd-hidden'], ['d-foreign', 'd-hidden', 'd-locked', 'd-loose']],
 ] as const)('for %s, the deployments %j are hidden, and the replies of %j are withheld', async (caller, hidden, withheld) => {
-  const visible = await database().deployment.findMany({ where: await visibleDeploymentsFilter(from(caller)) })
-  expect((await hiddenDeployments(from(caller))).sort()).toEqual(hidden)
+  const visible = await database().deployment.findMany({ where: await visibleDeploymentsFilter(await from(caller)) })
+  expect((await hiddenDeployments(await from(caller))).sort()).toEqual(hidden)
   expect([...idsOf(visible), ...hidden].sort()).toEqual(DEPLOYMENT_IDS.toSorted())
-  expect(await findWithheldDeployments(from(caller), DEPLOYMENT_IDS)).toEqual(new Set(withheld))
+  expect(await findWithheldDeployments(await from(caller), DEPLOYMENT_IDS)).toEqual(new Set(withheld))
 })
 
 test.each([
@@ -135,8 +137,30 @@ test.each([
   ['a viewer', 'runEvidence', 'run:r-locked', {}, 'replies_withheld'],
   ['the owner', 'runEvidence', 'run:r-locked', {}, 'allowed'],
 ] as const)('%s who calls %s on %s with the body %j gets: %s', async (caller, name, subject, body, expected) => {
-  const request = from(caller)
+  const request = await from(caller)
   expect(await outcomeOf(authorize(name, request, subject).then(() => authorizeBody(name, request, subject, body)))).toBe(expected)
+})
+
+test.each([
+  ['A read-only link does not allow this.', guestWith('workflow:a'), 'viewer'],
+  ['This API token is read-only.', withReadOnlyToken(memberWith('admin')), 'editor'],
+  ['You are a viewer of this installation, and this action requires an editor.', memberWith('viewer'), 'editor'],
+  [
+    'You are an editor of this installation, and this action requires an admin.',
+    { ...memberWith('editor'), credential: credentialRow({ kind: 'token' }) },
+    'admin',
+  ],
+] as const)('a missing role is explained: %s', async (message, caller, needed) => {
+  await expect(requireRole(await requestFrom(caller), needed)).rejects.toMatchObject({ code: 'role_missing', message })
+})
+
+test.each([
+  ['a deployment’s guest', false],
+  ['an editor', false],
+  ['the owner', true],
+  ['an admin', true],
+] as const)('%s may see the amounts of the owner’s other deployments in a shortfall: %s', async (caller, expected) => {
+  expect(await isOwnerOrAdmin(await from(caller), 'd-hidden')).toBe(expected)
 })
 
 describe('stored credentials', () => {
@@ -224,11 +248,7 @@ describe('stored credentials', () => {
     expect(await findCredentials('session', [hash])).toEqual([])
   })
 
-  function ownerRequest(...fields: (string | number)[]) {
-    vi.spyOn(installationModule, 'installation').mockReturnValue({ authenticate: (text: string) => [hashSecret(text)] })
-    const text = [OWNER, ...fields].join('.')
-    return new Request('http://127.0.0.1/', { headers: { cookie: `phat_owner=${text}.${hashSecret(text)}` } })
-  }
+  const ownerRequest = (...fields: (string | number)[]) => new Request('http://127.0.0.1/', { headers: { cookie: ownerCookie(...fields) } })
   const [A, B] = ['a'.repeat(16), 'b'.repeat(16)]
 
   test.each([

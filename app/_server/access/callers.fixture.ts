@@ -1,9 +1,9 @@
 import { vi } from 'vitest'
 import type { Role } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { database } from '../database'
 import type { Caller } from './caller'
-import * as callers from './caller'
-import type { CredentialRow } from './credential-rows'
+import { type CredentialRow, createCredential } from './credential-rows'
 
 type MemberRow = NonNullable<Caller['member']>
 
@@ -47,10 +47,22 @@ export function withReadOnlyToken(caller: Caller): Caller {
   return { ...caller, role: 'viewer', credential: credentialRow({ kind: 'token', role: 'viewer', member: caller.member }) }
 }
 
-/** Returns a request, and attributes every request to `caller` for the rest of the test. */
-export function requestFrom(caller: Caller): Request {
-  vi.spyOn(callers, 'callerOf').mockResolvedValue(caller)
-  return new Request('http://127.0.0.1/')
+/** Stores a caller’s member and credentials in the test’s database, and returns a request that sends them and any further cookies. */
+export async function requestFrom({ member, credential, links }: Caller, ...cookies: string[]): Promise<Request> {
+  vi.stubEnv('PHAT_ACCESS_TOKEN', 'token')
+  const db = database()
+  const headers = new Headers()
+  if (member) {
+    await db.member.createMany({ data: member, skipDuplicates: true })
+    const kind = credential?.kind === 'token' ? 'token' : 'session'
+    const { secret } = await createCredential(db, { kind, name: '', memberId: member.id, role: credential?.role ?? null })
+    if (kind === 'token') headers.set('authorization', `Bearer ${secret}`)
+    else cookies.push(`phat_session=${secret}`)
+  }
+  const stored = await Promise.all(links.map(({ subject, makerId }) => createCredential(db, { kind: 'link', name: '', subject, makerId })))
+  if (stored.length > 0) cookies.push(`phat_links=${stored.map(({ secret }) => secret).join('.')}`)
+  headers.set('cookie', cookies.join('; '))
+  return new Request('http://127.0.0.1/', { headers })
 }
 
 /** Returns `allowed`, or the code of the error with which a check refused. */

@@ -1,6 +1,5 @@
-import { expect, test, vi } from 'vitest'
-import * as basePath from '@/app/_ui/base-path'
-import { readCookie, setCookie } from './cookies'
+import { expect, test } from 'vitest'
+import { cookieAttributesOf, readCookie, setCookie } from './cookies'
 
 test.each([
   ['phat_session=a', 'a'],
@@ -40,8 +39,7 @@ test.each([
 })
 
 test('a cookie is limited to the base path', () => {
-  vi.spyOn(basePath, 'withBasePath').mockImplementation((path) => `/bricks${path}`)
-  expect(cookieFor('phat_session')).toContain('; Path=/bricks;')
+  expect(cookieAttributesOf('phat_session', { basePath: '/bricks', maxAgeS: 60, isTls: false })).toContain('Path=/bricks;')
 })
 
 test('setting a cookie keeps the response’s other cookies', () => {

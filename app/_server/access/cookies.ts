@@ -19,7 +19,14 @@ export const isTlsRequest = ({ url, headers }: Pick<Request, 'url' | 'headers'>)
 
 /** Adds an HttpOnly cookie to a response. An age of 0 deletes it. */
 export function setCookie(request: Request, responseHeaders: Headers, name: Cookie, value: string, maxAgeS: number): void {
-  const isTls = isTlsRequest(request)
-  const attributes = `Path=${withBasePath('') || '/'}; HttpOnly; SameSite=${SAME_SITE[name]}; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
+  const attributes = cookieAttributesOf(name, { basePath: withBasePath(''), maxAgeS, isTls: isTlsRequest(request) })
   responseHeaders.append('set-cookie', `${name}=${value}; ${attributes}`)
+}
+
+/** Returns the attributes that follow a cookie’s value. */
+export function cookieAttributesOf(
+  name: Cookie,
+  { basePath, maxAgeS, isTls }: { basePath: string; maxAgeS: number; isTls: boolean },
+): string {
+  return `Path=${basePath || '/'}; HttpOnly; SameSite=${SAME_SITE[name]}; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
 }

@@ -5,8 +5,12 @@ import { installation } from '../installation'
 const VERBATIM = new Set(['graph', 'bundle', 'signed', 'input', 'inputs', 'outputs', 'values', 'request', 'reply'])
 
 /** Returns a reply, event or problem as a guest may see it: no message in it, at any depth, names the host of an RPC node. */
-export function withoutNodeHosts<Reply>(reply: Reply): Reply {
-  const { chains, substrateChains } = installation()
+export const withoutNodeHosts = <Reply>(reply: Reply): Reply => withoutHostsOf(installation(), reply)
+
+type Chains = ReadonlyMap<string, { settings: { rpcUrls: readonly string[] } }>
+
+/** Returns a copy of a reply whose messages name no RPC node of these chains. */
+export function withoutHostsOf<Reply>({ chains, substrateChains }: Record<'chains' | 'substrateChains', Chains>, reply: Reply): Reply {
   const rpcUrls = [...chains.values(), ...substrateChains.values()].flatMap(({ settings }) => settings.rpcUrls)
   const hideIn = (parent: unknown): void => {
     if (typeof parent !== 'object' || parent === null) return

@@ -1,3 +1,4 @@
+import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
 import type { Database } from '../database'
 import { callerFromMember } from './caller'
 import { guestWith, memberRow, memberWith, withReadOnlyToken } from './callers.fixture'
@@ -32,13 +33,27 @@ const WORKFLOWS = [
   { id: 'deleted', others: 'editor', deletedMs: 1 },
 ]
 
+interface StoredDeployment {
+  id: string
+  workflowId: string | null
+  ownerKey: string
+  bundles: ('plain' | 'secret')[]
+}
+
+/** A feed whose source is sent the secret `KEY`. */
+export function secretGraph(origin: string): ReturnType<typeof feedGraph> {
+  const graph = feedGraph(origin)
+  const headers = { 'x-key': '{secret:KEY}' }
+  return { ...graph, nodes: graph.nodes.map((node) => (node.id === 'fetch' ? { ...node, config: { ...node.config, headers } } : node)) }
+}
+
 /** Each deployment has one version for each of its bundles, and a run whose id has `r-` in place of `d-`. */
-const DEPLOYMENTS = [
+const DEPLOYMENTS: StoredDeployment[] = [
   { id: 'd-open', workflowId: 'open', ownerKey: OWNER, bundles: ['plain'] },
   { id: 'd-locked', workflowId: 'locked', ownerKey: OWNER, bundles: ['secret', 'plain'] },
   { id: 'd-hidden', workflowId: 'hidden', ownerKey: OWNER, bundles: ['secret'] },
   { id: 'd-foreign', workflowId: 'hidden', ownerKey: `0x${'0b'.repeat(32)}`, bundles: ['plain', 'secret'] },
-  { id: 'd-loose', workflowId: null, ownerKey: OWNER, bundles: ['unknown'] },
+  { id: 'd-loose', workflowId: null, ownerKey: OWNER, bundles: ['secret'] },
 ]
 export const DEPLOYMENT_IDS = DEPLOYMENTS.map(({ id }) => id)
 
@@ -73,14 +88,21 @@ export async function insertTeam(db: Database): Promise<void> {
   await db.member.createMany({ data: Object.values(MEMBERS) })
   await db.workflow.createMany({ data: WORKFLOWS.map((row) => ({ ...row, name: row.id, revision: 1, createdMs, updatedMs: 0 })) })
   await db.workflowRole.createMany({ data: ASSIGNED_ROLES })
-  await db.bundle.createMany({ data: ['plain', 'secret', 'unknown'].map((cid) => ({ cid, text: '', createdMs })) })
-  for (const [nonce, { id, workflowId, ownerKey, bundles }] of DEPLOYMENTS.entries()) {
+  await insertDeployments(db, DEPLOYMENTS)
+}
+
+/** Inserts paused deployments, each with one settled run. */
+export async function insertDeployments(db: Database, deployments: readonly StoredDeployment[]): Promise<void> {
+  const createdMs = 0
+  const compiled = { plain: bundleOf(feedGraph('https://source.example')), secret: bundleOf(secretGraph('https://source.example')) }
+  await db.bundle.createMany({ data: Object.values(compiled).map(({ id, text }) => ({ cid: id, text, createdMs })) })
+  for (const [nonce, { id, workflowId, ownerKey, bundles }] of deployments.entries()) {
     await db.ownerAct.create({ data: { ownerKey, nonce, action: 'deploy', act: {}, message: '', signature: '', createdMs } })
     await db.deployment.create({
       data: { id, workflowId, ownerKey, nonce, name: id, status: 'paused', stakePha: 0, version: bundles.length, createdMs, updatedMs: 0 },
     })
     await db.deploymentVersion.createMany({
-      data: bundles.map((bundleCid, index) => ({ deploymentId: id, n: index + 1, bundleCid, signedAct: {}, createdMs })),
+      data: bundles.map((name, index) => ({ deploymentId: id, n: index + 1, bundleCid: compiled[name].id, signedAct: {}, createdMs })),
     })
     const run = { number: 1, version: 1, triggerKey: 'test', input: {}, dueMs: 0, epoch: 0, status: 'settled', createdMs }
     await db.run.create({ data: { ...run, id: id.replace('d-', 'r-'), deploymentId: id } })

@@ -2,7 +2,6 @@ import { expect, test, vi } from 'vitest'
 import { openItemListSchema } from '@/app/_schemas'
 import * as core from '@/engine/core'
 import * as server from '@/engine/server'
-import { memberWith, requestFrom } from '../access/callers.fixture'
 import { stubDatabase, stubInstallation } from '../testing/stand-ins.fixture'
 import { listOpenItems } from './open-items'
 
@@ -28,7 +27,7 @@ async function itemOf({ key = null, code = null, isShort = false, newest = [] })
   vi.spyOn(core, 'readBundle').mockImplementation((content) => ({ content }))
   vi.spyOn(server, 'mayRepeatWork').mockImplementation((content) => content === 'repeats')
   vi.spyOn(server, 'isSlotTaken').mockImplementation((failure) => failure.code === 'taken')
-  return (await listOpenItems({ params: { id: '0x0d' }, query: { limit: 5 } }, requestFrom(memberWith('admin')))).items[0]
+  return (await listOpenItems({ params: { id: '0x0d' }, query: { limit: 5 } }, new Request('http://127.0.0.1/'))).items[0]
 }
 
 test.each([

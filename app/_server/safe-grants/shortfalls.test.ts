@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest'
-import { guestWith, memberWith, requestFrom } from '../access/callers.fixture'
-import { stubDatabase, stubInstallation } from '../testing/stand-ins.fixture'
-import { findShortfalls, shortfallOfItem } from './shortfalls'
+import { shortfallOfItem } from './shortfalls'
 
 const safe = `0x${'5a'.repeat(20)}`
 const chain = 'eip155:1'
@@ -35,27 +33,4 @@ test('a report’s item from 0.5.0 without payments gives its amount as the last
     remedy: `The Safe needed at least 0.2 ETH more at the last attempt. Send anything that is still missing to ${safe}. Other advice.`,
   })
   expect(shortfallOfItem({ ...report, remedy: `The contract says: ${remedy}` }, [])).toBeUndefined()
-})
-
-const editorWith = (wallet: string) => {
-  const caller = memberWith('editor')
-  return { ...caller, member: { ...caller.member, wallet } }
-}
-
-test.each([
-  ['a guest', guestWith('deployment:0x0d'), false],
-  ['another member', editorWith('other'), false],
-  ['the owner', editorWith('owner'), true],
-  ['an admin', memberWith('admin'), true],
-])('%s gets the amounts of the owner’s other deployments only if they can see those', async (_, caller, revealsOthers) => {
-  const asked = []
-  stubDatabase({ deployment: { findUnique: async () => ({ ownerKey: 'owner' }) } })
-  stubInstallation({
-    async shortfalls(_id, options) {
-      asked.push(options)
-      return []
-    },
-  })
-  await findShortfalls('0x0d', [item], requestFrom(caller))
-  expect(asked).toEqual([{ revealsOthers }])
 })

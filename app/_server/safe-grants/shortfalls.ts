@@ -31,7 +31,7 @@ export async function findShortfalls(
 }
 
 /** A shortfall may name the amounts of the owner’s other deployments, which only the owner and admins may see. */
-async function isOwnerOrAdmin(request: RequestWithHeaders, id: string): Promise<boolean> {
+export async function isOwnerOrAdmin(request: RequestWithHeaders, id: string): Promise<boolean> {
   if ((await callerOf(request)).role === 'admin') return true
   const [deployment, owners] = await Promise.all([deploymentOf(`deployment:${id}`), ownersOf(request)])
   return deployment !== null && owners.includes(deployment.ownerKey)

@@ -1,10 +1,17 @@
-import { expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { useTestDatabase } from '../test-api'
 import type { Caller } from './caller'
 import { guestWith, memberWith, NOBODY, outcomeOf, requestFrom } from './callers.fixture'
 import { requireSignIn } from './sign-in'
 
+let testDatabase: Awaited<ReturnType<typeof useTestDatabase>>
+beforeAll(async () => {
+  testDatabase = await useTestDatabase()
+})
+afterAll(() => testDatabase?.drop())
+
 const ID = `0x${'a1'.repeat(32)}`
-const visit = (caller: Caller, path: string) => outcomeOf(requireSignIn(path, requestFrom(caller).headers))
+const visit = async (caller: Caller, path: string) => outcomeOf(requireSignIn(path, (await requestFrom(caller)).headers))
 
 test.each([
   ...[`/api/v1/deployments/${ID}/hook`, '/api/v1/nodes/poll', '/api/v1/nodes/answer', '/api/v1/session', '/api/v1/session/by-wallet'],

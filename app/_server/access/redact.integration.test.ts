@@ -1,15 +1,14 @@
-import { beforeEach, expect, test, vi } from 'vitest'
-import type { OperationName, Role } from '@/app/_schemas'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { OperationName } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import * as installationModule from '../installation'
-import * as callers from './caller'
-import { guestWith, memberWith, requestFrom } from './callers.fixture'
-import * as hidden from './hidden'
+import { database } from '../database'
+import { serveInstallation } from '../testing/installed.fixture'
+import { refusingDatabase } from '../testing/refusing-database.fixture'
+import { guestWith, memberRow, memberWith, requestFrom } from './callers.fixture'
 import { redactError, redactReply } from './redact'
-import * as roles from './roles'
-import * as withheld from './withheld'
+import { insertDeployments, OWNER } from './stored-team.fixture'
+import { WITHHELD } from './withheld'
 
-const { WITHHELD } = withheld
 const CALLERS = {
   guest: guestWith('deployment:plain'),
   member: memberWith('viewer'),
@@ -17,21 +16,28 @@ const CALLERS = {
   admin: memberWith('admin'),
 }
 type Who = keyof typeof CALLERS
-const ROLES: Record<string, Role> = { 'workflow:edited': 'editor', 'workflow:viewed': 'viewer', 'deployment:plain': 'editor' }
 
-// The deployment `secret` is withheld, and `hidden` is hidden. access.integration.test.ts covers the queries that decide this.
-beforeEach(() => {
-  vi.spyOn(roles, 'roleOn').mockImplementation(async (_, subject) => ROLES[subject] ?? null)
-  vi.spyOn(roles, 'workflowRoles').mockImplementation(async (_, ids) => new Map(ids.map((id) => [id, ROLES[`workflow:${id}`] ?? null])))
-  vi.spyOn(withheld, 'findWithheldDeployments').mockImplementation(async (_, ids) => new Set(ids.filter((id) => id === 'secret')))
-  vi.spyOn(withheld, 'isWithheld').mockImplementation(async (_, subject) => subject === 'deployment:secret')
-  vi.spyOn(hidden, 'hiddenDeployments').mockResolvedValue(['hidden'])
-  const chains = new Map([['chain', { settings: { rpcUrls: ['https://rpc.example'] } }]])
-  vi.spyOn(installationModule, 'installation').mockReturnValue({ chains, substrateChains: new Map() })
+// The member edits the workflow `edited` and its deployment `plain`. The deployment `secret` is withheld, and `hidden` is hidden.
+let served: Awaited<ReturnType<typeof serveInstallation>>
+beforeAll(async () => {
+  served = await serveInstallation({ isRunning: false })
+  const db = database()
+  const workflows = Object.entries({ edited: 'viewer', viewed: 'viewer', linked: 'none' })
+  await db.workflow.createMany({
+    data: workflows.map(([id, others]) => ({ id, others, name: id, revision: 1, createdMs: 0, updatedMs: 0 })),
+  })
+  await db.member.create({ data: memberRow('viewer', 'viewer') })
+  await db.workflowRole.create({ data: { memberId: 'viewer', workflowId: 'edited', role: 'editor' } })
+  await insertDeployments(db, [
+    { id: 'plain', workflowId: 'edited', ownerKey: OWNER, bundles: ['plain'] },
+    { id: 'secret', workflowId: 'viewed', ownerKey: OWNER, bundles: ['secret'] },
+    { id: 'hidden', workflowId: 'linked', ownerKey: OWNER, bundles: ['plain'] },
+  ])
 })
+afterAll(() => served?.close())
 
-const redact = (who: Who, name: OperationName, reply: object, subject?: string) =>
-  redactReply(name, structuredClone(reply), requestFrom(CALLERS[who]), subject)
+const redact = async (who: Who, name: OperationName, reply: object, subject?: string) =>
+  redactReply(name, structuredClone(reply), await requestFrom(CALLERS[who]), subject)
 
 const FAILURE = { code: 'failed', reason: 'private', remedy: 'private' }
 const WITHHELD_FAILURE = { code: 'failed', reason: WITHHELD, remedy: '' }
@@ -93,7 +99,12 @@ test.each([
 ])('a deployment’s messages about RPC nodes are replaced only for guests (%#)', async (watch, forGuests) => {
   const reply = { id: 'plain', role: 'editor', health: {}, watch, notices: [{ code: 'chain_not_followed' }, { code: 'other' }] }
   expect(await redact('member', 'getDeployment', reply)).toEqual(reply)
-  expect(await redact('guest', 'getDeployment', reply)).toEqual({ ...reply, watch: forGuests, notices: [{ code: 'other' }] })
+  expect(await redact('guest', 'getDeployment', reply)).toEqual({
+    ...reply,
+    role: 'viewer',
+    watch: forGuests,
+    notices: [{ code: 'other' }],
+  })
 })
 
 test('a guest sees no weakness, and a withheld deployment’s findings keep only their public sentence', async () => {
@@ -207,22 +218,26 @@ test.each([
   ['failed uploads', 'listRunPublications', { hasStore: true, publications }, { hasStore: false, publications: [{ status: 'published' }] }],
   ['problems', 'listChains', fullChains('private'), guestChains('The RPC node does not respond.')],
   ['no problems', 'listChains', fullChains(null), guestChains(null)],
-  ['a node’s host', 'getFeedValues', { note: 'rpc.example is down' }, { note: '[hidden] is down' }],
-  ['a node’s host', 'outlineWorkflow', { note: 'rpc.example is down' }, { note: '[hidden] is down' }],
+  ['a node’s host', 'getFeedValues', { note: '127.0.0.1 is down' }, { note: '[hidden] is down' }],
+  ['a node’s host', 'outlineWorkflow', { note: '127.0.0.1 is down' }, { note: '[hidden] is down' }],
 ] as const)('a reply with %s from %s is redacted only for guests', async (_, name, reply, changes) => {
   expect(await redact('guest', name, reply, 'deployment:plain')).toEqual({ ...reply, ...changes })
   expect(await redact('member', name, reply, 'deployment:plain')).toEqual(reply)
 })
 
 test('a guest can list chains without an open installation', async () => {
-  vi.spyOn(installationModule, 'installation').mockImplementation(() => expect.unreachable())
+  vi.stubEnv('CHAIN_RPC_URL', '')
   expect(await redact('guest', 'listChains', fullChains(null))).toEqual(guestChains(null))
 })
 
 test('a public reply is returned without authenticating its caller', async () => {
-  const callerOf = vi.spyOn(callers, 'callerOf')
-  expect(await redactReply('getPublicStatus', { name: 'A' }, { headers: new Headers() })).toEqual({ name: 'A' })
-  expect(callerOf).not.toHaveBeenCalled()
+  const request = {
+    get headers(): Headers {
+      return expect.unreachable()
+    },
+  }
+  vi.stubEnv('PHAT_ACCESS_TOKEN', 'token')
+  expect(await redactReply('getPublicStatus', { name: 'A' }, request)).toEqual({ name: 'A' })
 })
 
 const rowsBy = (key: string, name: string) => [
@@ -250,23 +265,20 @@ const faultAt = (host: string, code = 'chain_unreachable') =>
   new Fault(code, `${host} is down.`, { remedy: `Start ${host} now.`, retry: true })
 
 test.each([
-  ['a member', () => requestFrom(CALLERS.member), faultAt('rpc.example')],
-  ['a guest, if it is another fault', () => requestFrom(CALLERS.guest), faultAt('rpc.example', 'not_chain_related')],
-  [
-    'a guest, if it is not a fault',
-    () => requestFrom(CALLERS.guest),
-    Object.assign(new Error('rpc.example is down.'), { code: 'chain_a' }),
-  ],
+  ['a member', () => requestFrom(CALLERS.member), faultAt('127.0.0.1')],
+  ['a guest, if it is another fault', () => requestFrom(CALLERS.guest), faultAt('127.0.0.1', 'not_chain_related')],
+  ['a guest, if it is not a fault', () => requestFrom(CALLERS.guest), Object.assign(new Error('127.0.0.1 is down.'), { code: 'chain_a' })],
 ])('an error is unchanged for %s', async (_, makeRequest, error) => {
-  expect(await redactError(error, makeRequest())).toBe(error)
+  expect(await redactError(error, await makeRequest())).toBe(error)
 })
 
 test.each([
-  ['a guest', async () => CALLERS.guest],
-  ['a caller who cannot be authenticated', () => Promise.reject(new Error('The database is down.'))],
-])('a chain fault names no node for %s', async (_, callerOf) => {
-  vi.spyOn(callers, 'callerOf').mockImplementation(callerOf)
-  const error = await redactError(faultAt('rpc.example'), { headers: new Headers() })
+  ['a guest', 'guest', false],
+  ['a member who cannot be authenticated', 'member', true],
+] as const)('a chain fault names no node for %s', async (_, who, isDatabaseDown) => {
+  const request = await requestFrom(CALLERS[who])
+  if (isDatabaseDown) vi.stubEnv('DATABASE_URL', await refusingDatabase(null))
+  const error = await redactError(faultAt('127.0.0.1'), request)
   expect(Fault.from(error).toJSON()).toEqual(faultAt('[hidden]').toJSON())
 })
 

@@ -1,7 +1,14 @@
-import { expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { useTestDatabase } from '../test-api'
 import { authorize, authorizeBody, subjectOf } from './authorize'
 import { setCallerFromSession } from './caller'
 import { credentialRow, guestWith, memberRow, memberWith, NOBODY, outcomeOf, requestFrom, withReadOnlyToken } from './callers.fixture'
+
+let testDatabase: Awaited<ReturnType<typeof useTestDatabase>>
+beforeAll(async () => {
+  testDatabase = await useTestDatabase()
+})
+afterAll(() => testDatabase?.drop())
 
 const ID = `0x${'a1'.repeat(32)}`
 
@@ -44,7 +51,7 @@ test.each([
   ['an admin’s read-only token', 'dryRun', 'role_missing'],
   ['an admin’s read-only token', 'listAudit', 'role_missing'],
 ] as const)('%s who calls %s without a subject gets: %s', async (caller, name, expected) => {
-  expect(await outcomeOf(authorize(name, requestFrom(CALLERS[caller]), undefined))).toBe(expected)
+  expect(await outcomeOf(authorize(name, await requestFrom(CALLERS[caller]), undefined))).toBe(expected)
 })
 
 test('a caller whose session ends while the body arrives is refused', async () => {
@@ -57,6 +64,5 @@ test('a caller whose session ends while the body arrives is refused', async () =
 })
 
 test('a caller who may edit no workflow is told that building requires an editor', async () => {
-  const viewer = { ...NOBODY, kind: 'member', role: 'viewer' }
-  await expect(authorize('dryRun', requestFrom(viewer), undefined)).rejects.toThrow('this action requires an editor.')
+  await expect(authorize('dryRun', await requestFrom(CALLERS['a viewer']), undefined)).rejects.toThrow('this action requires an editor.')
 })

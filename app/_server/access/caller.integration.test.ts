@@ -1,49 +1,64 @@
-import { setImmediate } from 'node:timers/promises'
-import { beforeEach, expect, test, vi } from 'vitest'
-import * as databaseModule from '../database'
+import { syncBuiltinESMExports } from 'node:module'
+import timers, { setImmediate } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { database } from '../database'
+import { useTestDatabase } from '../test-api'
 import { hashWithAccessToken } from './access-token'
-import * as backoff from './auth-backoff'
+import { delayWithBackoff } from './auth-backoff'
 import { callerOf, clearCachedCaller, readLinkSecrets, setCallerFromSession, unauthenticatedError } from './caller'
 import { credentialRow, memberRow, NOBODY } from './callers.fixture'
-import * as credentials from './credential-rows'
-import * as sharedSession from './shared-session'
+import { hashSecret } from './credential-rows'
 
-const { hashSecret } = credentials
 const ACCESS_TOKEN = 'the access token'
 const JWT = 'eyJhbGciOiJIUzI1NiJ9.e30.signature'
 const hex = (n: number) => n.toString(16).padStart(64, '0')
-const [SESSION, ADMIN_SESSION, OLD_SESSION, REMOVED_SESSION, UNKNOWN] = [hex(1), hex(2), hex(3), hex(4), hex(5)]
+const [SESSION, ADMIN_SESSION, OLD_SESSION, UNKNOWN] = [hex(1), hex(2), hex(3), hex(5)]
 const [TOKEN, READ_ONLY_TOKEN, LINK] = [`phat_${hex(6)}`, `phat_${hex(7)}`, `phatlink_${hex(8)}`]
 const SHARED_SESSION = hashWithAccessToken('phat.session/1', ACCESS_TOKEN)
 
 const member = memberRow('ed', 'editor')
-const session = credentialRow({ hash: hashSecret(SESSION), member })
-const adminSession = credentialRow({ hash: hashWithAccessToken(ADMIN_SESSION, ACCESS_TOKEN) })
-const token = credentialRow({ kind: 'token', hash: hashSecret(TOKEN), member })
-const readOnlyToken = credentialRow({ kind: 'token', hash: hashSecret(READ_ONLY_TOKEN), member, role: 'viewer' })
-const link = credentialRow({ kind: 'link', hash: hashSecret(LINK) })
-const shared = credentialRow({ hash: hashWithAccessToken(SHARED_SESSION, ACCESS_TOKEN) })
+const session = credentialRow({ id: 'session', hash: hashSecret(SESSION), member })
+const adminSession = credentialRow({ id: 'admin', hash: hashWithAccessToken(ADMIN_SESSION, ACCESS_TOKEN) })
+const token = credentialRow({ id: 'token', kind: 'token', hash: hashSecret(TOKEN), member })
+const readOnlyToken = credentialRow({ id: 'read-only', kind: 'token', hash: hashSecret(READ_ONLY_TOKEN), member, role: 'viewer' })
+const link = credentialRow({ id: 'link', kind: 'link', hash: hashSecret(LINK) })
+const shared = { hash: hashWithAccessToken(SHARED_SESSION, ACCESS_TOKEN) }
+const rows = [
+  ...[session, adminSession, token, readOnlyToken, link],
+  credentialRow({ id: 'old', hash: hashWithAccessToken(OLD_SESSION, 'an earlier access token') }),
+  // A malformed secret is refused even if its hash is stored.
+  ...['session', 'token', 'link'].map((kind) =>
+    credentialRow({ id: `malformed-${kind}`, kind, hash: hashSecret(`malformed-${kind}`), member }),
+  ),
+]
 
-let stored: credentials.CredentialRow[]
-let delays: string[]
-beforeEach(() => {
-  delays = []
-  stored = [
-    ...[session, adminSession, token, readOnlyToken, link],
-    credentialRow({ hash: hashWithAccessToken(OLD_SESSION, 'an earlier access token') }),
-    credentialRow({ hash: hashSecret(REMOVED_SESSION), memberId: 'removed' }),
-    // A malformed secret is refused even if its hash is stored.
-    ...['session', 'token', 'link'].map((kind) => credentialRow({ kind, hash: hashSecret('malformed'), member })),
-  ]
+let testDatabase: Awaited<ReturnType<typeof useTestDatabase>>
+beforeAll(async () => {
+  testDatabase = await useTestDatabase()
+  await database().member.create({ data: member })
+})
+afterAll(() => testDatabase?.drop())
+
+let delays: string[] = []
+beforeEach(async () => {
   vi.stubEnv('PHAT_ACCESS_TOKEN', ACCESS_TOKEN)
-  vi.spyOn(credentials, 'findCredentials').mockImplementation(async (kind, hashes) =>
-    stored.filter((row) => row.kind === kind && hashes.includes(row.hash)),
-  )
-  vi.spyOn(databaseModule, 'database').mockReturnValue({})
-  // Each of these takes effect in a later turn of the event loop, so a test fails if one is not awaited.
-  vi.spyOn(sharedSession, 'recordSharedSession').mockImplementation(() => setImmediate().then(() => void stored.push(shared)))
-  vi.spyOn(backoff, 'delayWithBackoff').mockImplementation(() => setImmediate().then(() => void delays.push('backoff')))
-  vi.spyOn(backoff, 'delayMinimum').mockImplementation(() => setImmediate().then(() => void delays.push('minimum')))
+  await database().pass.deleteMany()
+  await database().pass.createMany({ data: rows.map(({ member: _, maker: __, ...row }) => row) })
+  // A delay ends in a later turn of the event loop, so a test fails if it is not awaited.
+  vi.spyOn(timers, 'setTimeout').mockImplementation((ms) => setImmediate().then(() => void delays.push(ms === 250 ? 'minimum' : 'backoff')))
+  syncBuiltinESMExports()
+  // After one wrong token, the backoff is longer than the minimum delay.
+  await delayWithBackoff()
+  delays = []
+})
+afterEach(async () => {
+  // After a wrong token in the infinite past, the next one gets the minimum delay, as in a new process.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(Number.NEGATIVE_INFINITY)
+  const reset = delayWithBackoff()
+  clock.mockRestore()
+  await reset
+  vi.restoreAllMocks()
+  syncBuiltinESMExports()
 })
 
 const bearer = (text: string) => ({ authorization: `Bearer ${text}` })
@@ -63,7 +78,7 @@ test.each([
   ['a member’s session', cookie(SESSION), EDITOR],
   ['a session and a link', { cookie: `phat_session=${SESSION}; phat_links=${LINK}` }, { ...EDITOR, links: [link] }],
   ['a session of the access token', cookie(ADMIN_SESSION), { ...ADMIN, credential: adminSession }],
-  ['the shared session', cookie(SHARED_SESSION), { ...ADMIN, credential: shared }],
+  ['the shared session', cookie(SHARED_SESSION), { ...ADMIN, credential: expect.objectContaining(shared) }],
   ['a session and a proxy’s JWT', { ...cookie(SESSION), ...bearer(JWT) }, EDITOR],
   ['a session and a proxy’s basic authentication', { ...cookie(SESSION), authorization: 'Basic YTpi' }, EDITOR],
 ])('a request with %s is authenticated without a delay', async (_, headers, expected) => {
@@ -75,9 +90,10 @@ test.each([
   ['no credentials', {}, [], 'token_missing', 'requires authentication'],
   ['only a proxy’s JWT', bearer(JWT), [], 'token_missing', 'requires authentication'],
   ['another scheme', { authorization: `NotBearer ${ACCESS_TOKEN}` }, [], 'token_missing', 'requires authentication'],
-  ['a malformed session', cookie('malformed'), [], 'token_missing', 'requires authentication'],
+  ['a malformed session', cookie('malformed-session'), [], 'token_missing', 'requires authentication'],
   ['an unknown link in a cookie', { cookie: `phat_links=phatlink_${UNKNOWN}` }, [], 'token_missing', 'requires authentication'],
-  ['a malformed token', bearer('malformed'), ['backoff'], 'token_wrong', 'token is wrong'],
+  ['a malformed token', bearer('malformed-token'), ['backoff'], 'token_wrong', 'token is wrong'],
+  ['a malformed link', bearer('malformed-link'), ['backoff'], 'token_wrong', 'token is wrong'],
   ['an unknown API token', bearer(`phat_${UNKNOWN}`), ['backoff'], 'token_wrong', 'token is wrong'],
   ['an unknown link as a bearer token', bearer(`phatlink_${UNKNOWN}`), ['backoff'], 'token_wrong', 'token is wrong'],
   ['a session as a bearer token', bearer(SESSION), ['backoff'], 'token_wrong', 'token is wrong'],
@@ -86,11 +102,10 @@ test.each([
   ['a wrong token and a valid session', { ...bearer('wrong'), ...cookie(SESSION) }, ['backoff'], 'token_wrong', 'token is wrong'],
   ['an unknown session', cookie(UNKNOWN), ['minimum'], 'token_wrong', 'session has ended'],
   ['a session of an earlier access token', cookie(OLD_SESSION), ['minimum'], 'token_wrong', 'session has ended'],
-  ['the session of a member who was just removed', cookie(REMOVED_SESSION), [], 'token_wrong', 'session has ended'],
 ])('a request with %s is not authenticated', async (_, headers, expectedDelays, code, message) => {
   expect(await callerOf(requestWith(headers))).toEqual(NOBODY)
   expect(delays).toEqual(expectedDelays)
-  expect(stored).not.toContain(shared)
+  expect(await database().pass.count({ where: shared })).toBe(0)
   expect(unauthenticatedError(new Headers(headers))).toMatchObject({ code, message: expect.stringContaining(message) })
 })
 
@@ -108,7 +123,7 @@ test('an access token that looks like a JWT is accepted', async () => {
 test('a request keeps its caller until the cache is cleared', async () => {
   const request = requestWith(cookie(SESSION))
   await callerOf(request)
-  stored = []
+  await database().pass.deleteMany()
   expect(await callerOf(request)).toEqual(EDITOR)
   expect(await callerOf(requestWith(cookie(SESSION)))).toEqual(NOBODY)
   expect(await callerOf(clearCachedCaller(request))).toEqual(NOBODY)
@@ -119,6 +134,12 @@ test('a sign-in request is attributed to its new session', async () => {
   await callerOf(request)
   setCallerFromSession(request, session)
   expect(await callerOf(request)).toEqual(EDITOR)
+})
+
+test('the session of a member who was just removed is nobody’s', async () => {
+  const request = requestWith({})
+  setCallerFromSession(request, credentialRow({ memberId: 'removed' }))
+  expect(await callerOf(request)).toEqual(NOBODY)
 })
 
 const links = Array.from({ length: 21 }, (_, index) => `phatlink_${hex(index)}`)

@@ -1,11 +1,12 @@
 import { createHash, createHmac, generateKeyPairSync, sign } from 'node:crypto'
-import { beforeEach, expect, test, vi } from 'vitest'
-import { secretVault } from '@/engine/adapters/vault/secret-keys'
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { type SignIn, signInMessage, textBytes } from '@/engine/core'
-import * as databaseModule from '../database'
-import * as installationModule from '../installation'
+import { serveInstallation } from '../testing/installed.fixture'
 import { outcomeOf } from './callers.fixture'
 import {
+  endOwnerSession,
   findSignedInOwner,
   openOwnerSession,
   requireOwner,
@@ -23,13 +24,16 @@ const OWNER = `0x${publicKey.export({ type: 'spki', format: 'der' }).subarray(-3
 const OTHER_OWNER = `0x${'0b'.repeat(20)}` as const
 const FIELDS = `${OWNER}.${EXPIRY_MS}.${ID}`
 
-beforeEach(() => {
-  vi.spyOn(Date, 'now').mockReturnValue(NOW_MS)
-  const { authenticate } = secretVault(() => [`0x${KEY}`, `0x${EARLIER_KEY}`])
-  vi.spyOn(installationModule, 'installation').mockReturnValue({ authenticate, instance: async () => ({ id: 'here' }) })
-  // Nobody has signed out. access.integration.test.ts covers how sign-outs are stored.
-  vi.spyOn(databaseModule, 'database').mockReturnValue({ pass: { count: async () => 0 }, instance: { findFirst: async () => null } })
+let served: Awaited<ReturnType<typeof serveInstallation>>
+let instance: string
+beforeAll(async () => {
+  served = await serveInstallation({ isRunning: false })
+  instance = (await served.engine.instance()).id
+  const file = path.join(served.settings.phatDir, 'keys.json')
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), secretsKeys: [`0x${KEY}`, `0x${EARLIER_KEY}`] }))
 })
+afterAll(() => served?.close())
+beforeEach(() => void vi.spyOn(Date, 'now').mockReturnValue(NOW_MS))
 
 const hmacOf = (text: string, key = KEY) =>
   createHmac('sha256', Buffer.from(key, 'hex')).update(`phat.owner-session/1\n${text}`).digest('hex')
@@ -38,7 +42,7 @@ const requestWith = (cookie?: string) => new Request('http://127.0.0.1/', { head
 
 /** Signs in with `fields`, and applies `tampered` after signing. */
 async function signInWith(fields: Partial<SignIn>, request = requestWith(), tampered: Partial<SignIn> = {}) {
-  const signIn = { instance: 'here', owner: OWNER, expiryMs: EXPIRY_MS, ...fields }
+  const signIn = { instance, owner: OWNER, expiryMs: EXPIRY_MS, ...fields }
   const signature = `0x${sign(null, textBytes(signInMessage(signIn)), privateKey).toString('hex')}`
   const headers = new Headers()
   const reply = await openOwnerSession({ body: { signIn: { ...signIn, ...tampered }, signature } }, request, headers)
@@ -117,8 +121,11 @@ test('a browser that signs in again keeps its session id, and any other gets a n
 })
 
 test('a session that was signed out passes no check, and its id is not reused by the next sign-in', async () => {
-  vi.spyOn(databaseModule, 'database').mockReturnValue({ instance: { findFirst: async () => null }, pass: { count: async () => 1 } })
-  const cookie = `${FIELDS}.${hmacOf(`${FIELDS}.status_pages`)}`
+  const id = 'signedout1234567'
+  const fields = `${OWNER}.${EXPIRY_MS}.${id}`
+  const cookie = `${fields}.${hmacOf(`${fields}.status_pages`)}`
+  expect(await ownersOrCodes(cookie)).toEqual([OWNER, OWNER, OWNER, OWNER])
+  await endOwnerSession(requestWith(cookie), new Headers())
   expect(await ownersOrCodes(cookie)).toEqual([MISSING, MISSING, MISSING, MISSING])
-  expect((await signInWith({}, requestWith(cookie))).id).not.toBe(ID)
+  expect((await signInWith({}, requestWith(cookie))).id).not.toBe(id)
 })
