@@ -2,8 +2,8 @@ import { zeroHash } from 'viem'
 import * as z from 'zod'
 import { hex32, type RouteCall, type RouteResult, type relayedSchema, type routes, type transactionPurposeSchema } from '@/app/_schemas'
 import { quorumOf, readBundle } from '@/engine/core'
-import { formatDaysLeft, largestOf, randomnessAddress } from '@/engine/server'
-import type { Nonce } from '@/prisma/client/client'
+import { type Engine, formatDaysLeft, largestOf, randomnessAddress } from '@/engine/server'
+import type { Nonce, Spending } from '@/prisma/client/client'
 import { bundleTexts } from '../bundles/bundles'
 import { type Database, database } from '../database'
 import { viewTargetsOn } from '../deployments/target-views'
@@ -30,6 +30,14 @@ export async function getChainContent({ params: { chain } }: RouteCall<typeof ro
     feedsOn(db, chain),
     signerSetsOn(db, chain),
   ])
+  return { ...spendingOf(spent, funds), feeds, signerSets }
+}
+
+/** Describes what the relayer has spent on a chain, and how long its funds last. */
+export function spendingOf(
+  spent: Spending | null,
+  funds: Awaited<ReturnType<Engine['viewFunds']>>,
+): Pick<ChainContent, 'spent' | 'totalSpentWei' | 'runway'> {
   const weiOf = (field: 'wei' | 'weiEver' | 'weiReturned') => BigInt(spent?.[field].toFixed() ?? 0)
   return {
     spent: { settlements: spent?.settlements ?? 0, gas: spent?.gas.toFixed() ?? '0', wei: spent?.wei.toFixed() ?? '0' },
@@ -38,8 +46,6 @@ export async function getChainContent({ params: { chain } }: RouteCall<typeof ro
     ...(funds?.perDay
       ? { runway: { weiPerDay: String(funds.perDay), lasts: `${formatDaysLeft(funds.daysLeft)}${funds.isKnown ? '' : ' (provisional)'}` } }
       : {}),
-    feeds,
-    signerSets,
   }
 }
 

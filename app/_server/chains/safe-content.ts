@@ -4,6 +4,10 @@ import { readCoin, readSafeSetup, readToken } from '@/engine/server'
 import type { Call, Reply } from '../http/use-case'
 import { findChain } from './chain-reads'
 
+/** Formats a token’s balance. Returns null for a contract that is no token. */
+export const presentToken = ({ symbol, decimals, balance }: Awaited<ReturnType<typeof readToken>>) =>
+  balance === null ? null : { symbol, decimals, balance: formatUnits(balance, decimals ?? 0) }
+
 /** Reads a Safe and some contracts before a workflow names them. @throws {Fault} `chain_unknown`, `chain_unreachable`. */
 export async function getSafe({ params: { chain: id, safe }, query }: Call<'getSafe'>): Reply<'getSafe'> {
   const chain = findChain(id)
@@ -14,12 +18,7 @@ export async function getSafe({ params: { chain: id, safe }, query }: Call<'getS
     Promise.all(
       addresses.map(async (address) => {
         if ((await chain.code(address)) === '0x') return { address, hasCode: false, token: null }
-        const { symbol, decimals, balance } = await readToken(chain, address, safe)
-        return {
-          address,
-          hasCode: true,
-          token: balance === null ? null : { symbol, decimals, balance: formatUnits(balance, decimals ?? 0) },
-        }
+        return { address, hasCode: true, token: presentToken(await readToken(chain, address, safe)) }
       }),
     ),
   ])

@@ -12,12 +12,15 @@ const FUNDS_WAIT_MS = 20_000
 type Subject = Pick<Deployment, 'id' | 'status' | 'owner' | 'approvers' | 'targets' | 'feedGroups' | 'substrateAccounts'>
 type Controller = ChecklistChain['controllers'][number]
 
+/** A chain’s funds count its running deployments, so any other must be added. */
+export const uncountedIdOf = ({ id, status }: Pick<Subject, 'id' | 'status'>) => (status === 'running' ? undefined : id)
+
 /** Reads the controllers, gas and budgets of a deployment on one chain. */
 export async function readChecklistChain(id: string, deployment: Subject, terms: DeploymentTerms): Promise<ChecklistChain> {
   const { chains, substrateChains, viewBudgets, viewFunds } = installation()
   const [controllers, gas, { budgets }] = await Promise.all([
     readControllers(id, deployment, terms),
-    viewFunds(id, { including: deployment.status === 'running' ? undefined : deployment.id, waitMs: FUNDS_WAIT_MS }),
+    viewFunds(id, { including: uncountedIdOf(deployment), waitMs: FUNDS_WAIT_MS }),
     viewBudgets(id),
   ])
   const budgetOf = (kind: string, subject: string) => budgets.find((one) => one.kind === kind && one.subject === subject)?.weiPerDay
@@ -47,7 +50,8 @@ async function readControllers(
   function stateOf(control: MovableControl | null | undefined, isAbsent: boolean): Controller {
     if (!signed) return 'unsupported'
     if (control) return control.controller ? judge(control.controller) : 'none'
-    return !isAbsent ? 'unknown' : signed.controller === zeroAddress ? 'none' : judge(signed.controller)
+    if (!isAbsent) return 'unknown'
+    return signed.controller === zeroAddress ? 'none' : judge(signed.controller)
   }
   const own = targets.filter((target) => target.chain === id)
   const routers = own

@@ -39,14 +39,14 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
     safeFindings,
     nowMs: Date.now(),
     consumer: deployment.consumer,
-    feeds: listConsumedFeeds({ content, terms }, deployment.targets).filter(({ chain }) => chainIds.includes(chain)),
+    feeds: feedsOnChains(listConsumedFeeds({ content, terms }, deployment.targets), chainIds),
     versionMs: version.createdMs,
     owner: { key: deployment.owner, isThrowaway },
     operators: operatorFactsOf(deployment),
     unconfirmedLists: listUnconfirmedLists(content),
     sources: {
       count: sourceStepsOf(content, catalogue).length,
-      lost: deployment.health.lostSources?.filter(({ code }) => code !== 'sources_apart').length ?? 0,
+      lost: countLostSources(deployment.health),
       unguarded: listUnguardedSources(content).map(({ name }) => name),
       isDemo: usesDemoData(content, catalogue) || content.permissions.chainsRead.some(isEmbeddedChain),
       trial,
@@ -59,6 +59,10 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
   }
 }
 
+/** Keeps the feeds on the checked chains, because a feed on the embedded chain has no consumer. */
+export const feedsOnChains = (feeds: ReturnType<typeof listConsumedFeeds>, chainIds: readonly string[]) =>
+  feeds.filter(({ chain }) => chainIds.includes(chain))
+
 async function readSafeFindings(id: Hex): Promise<ChecklistFacts['safeFindings']> {
   const { reviews } = await checkGrants(id)
   if (reviews.length === 0) return undefined
@@ -67,7 +71,12 @@ async function readSafeFindings(id: Hex): Promise<ChecklistFacts['safeFindings']
   )
 }
 
-function operatorFactsOf({
+/** Sources that are only apart still answer, so they are not lost. */
+export const countLostSources = ({ lostSources }: Deployment['health']): number =>
+  lostSources?.filter(({ code }) => code !== 'sources_apart').length ?? 0
+
+/** Summarizes whether the named operators are ready. Returns null for simulated workers. */
+export function operatorFactsOf({
   operators,
   handovers,
   recovery,

@@ -28,6 +28,22 @@ interface Entry {
 
 const entries = createLruCache<Entry>(2_000)
 
+/** Whether a trial is incomplete, and its backoff has passed. */
+export const isTrialDue = ({ trial, notBeforeMs }: Entry, nowMs: number): boolean => trial.untried.length > 0 && nowMs >= notBeforeMs
+
+/** A run is tried again only if its trial has failed. */
+export const isWorthTrying = (entry: Entry, runId: string): boolean => runId !== entry.runId || entry.trial.state === 'failed'
+
+/** The backoff after an attempt that followed so many earlier ones. */
+export const trialBackoffMs = (attempts: number): number => Math.min(MAX_RETRY_MS, RETRY_MS * 2 ** attempts)
+
+/** Adds an attempt’s findings to what is known. `found` is null if its run has no usable recording. */
+export function withFindings(known: Trial, found: z.output<typeof replySchema>): Trial {
+  const deciding = [...new Set([...known.deciding, ...(found?.deciding ?? [])])].sort()
+  const untried = known.untried.filter((name) => !found || found.untried.includes(name))
+  return { deciding, untried, state: found || known.state === 'tried' ? 'tried' : 'no-recording' }
+}
+
 /** Returns which sources can move a version’s values alone. A complete trial is made once for each version and web process. */
 export async function readSourceTrial(deploymentId: string, version: number, bundle: Bundle): Promise<Trial> {
   const entry = entries.once(`${deploymentId} ${version} ${bundle.id}`, () => ({
@@ -35,17 +51,16 @@ export async function readSourceTrial(deploymentId: string, version: number, bun
     attempts: 0,
     notBeforeMs: 0,
   }))
-  const isDue = () => entry.trial.untried.length > 0 && Date.now() >= entry.notBeforeMs
-  const runId = isDue() ? await findRun(deploymentId, version, entry.attempts) : undefined
+  const runId = isTrialDue(entry, Date.now()) ? await findTrialRun(deploymentId, version, entry.attempts) : undefined
   // Another request may have started a trial during the query.
-  if (runId !== undefined && isDue() && (runId !== entry.runId || entry.trial.state === 'failed'))
+  if (runId !== undefined && isTrialDue(entry, Date.now()) && isWorthTrying(entry, runId))
     entry.wait = Promise.race([runTrial(entry, runId), setTimeout(WAIT_MS, undefined, { ref: false })])
   await entry.wait
   return entry.trial
 }
 
 /** Finds a run with agreed observations. The first attempt prefers one that wrote, because a skipped one may have found its sources closed. */
-async function findRun(deploymentId: string, version: number, attempts: number): Promise<string | undefined> {
+export async function findTrialRun(deploymentId: string, version: number, attempts: number): Promise<string | undefined> {
   const newest = (...statuses: string[]) =>
     database().run.findFirst({
       where: { deploymentId, version, status: { in: statuses }, clearedMs: null, agreement: { isNot: null } },
@@ -64,12 +79,9 @@ async function runTrial(entry: Entry, runId: string): Promise<void> {
   if (!isRepeat) entry.trial = { ...known, state: 'running' }
   try {
     const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
-    const found = replySchema.parse(await reply.json())
-    const deciding = [...new Set([...known.deciding, ...(found?.deciding ?? [])])].sort()
-    const untried = known.untried.filter((name) => !found || found.untried.includes(name))
-    entry.trial = { deciding, untried, state: found || isRepeat ? 'tried' : 'no-recording' }
+    entry.trial = withFindings(known, replySchema.parse(await reply.json()))
   } catch (error) {
     entry.trial = { ...known, state: isRepeat ? 'tried' : 'failed', code: problemOf(error).code }
   }
-  entry.notBeforeMs = Date.now() + Math.min(MAX_RETRY_MS, RETRY_MS * 2 ** entry.attempts++)
+  entry.notBeforeMs = Date.now() + trialBackoffMs(entry.attempts++)
 }

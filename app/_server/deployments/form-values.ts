@@ -18,17 +18,30 @@ export async function findCurrentValues(
   db: Database,
   deploymentId: string,
   fields: readonly FormField[],
-  { plan: { steps } }: BundleContent,
+  content: BundleContent,
   targets: readonly Target[],
 ): Promise<CurrentValues> {
-  const trigger = steps.find(({ part }) => part === 'trigger')
-  const run = await db.run.findFirst({
+  const run = await findLastWritingRun(db, deploymentId)
+  const act = signedActSchema.safeParse(run?.act).data?.act
+  return currentValuesOf(fields, content, targets, (act && 'values' in act && act.values) || [])
+}
+
+/** Finds the signed act of the newest run that wrote or sent something. */
+export const findLastWritingRun = (db: Database, deploymentId: string) =>
+  db.run.findFirst({
     where: { deploymentId, status: { in: ['settling', 'settled', 'partly_settled'] } },
     orderBy: { createdMs: 'desc' },
     select: { act: true },
   })
-  const act = signedActSchema.safeParse(run?.act).data?.act
-  const entered = (act && 'values' in act && act.values) || []
+
+/** Returns for each number the value of the newest feed that receives it unchanged, or else its last entry. */
+export function currentValuesOf(
+  fields: readonly FormField[],
+  { plan: { steps } }: BundleContent,
+  targets: readonly Target[],
+  entered: readonly { name: string; type: string; value: string }[],
+): CurrentValues {
+  const trigger = steps.find(({ part }) => part === 'trigger')
   const numbers = fields.filter(({ type }) => type.startsWith('decimal'))
   return Object.fromEntries(
     numbers.flatMap(({ name, type }) => {

@@ -86,20 +86,18 @@ async function describeCalls(runIds: readonly string[]) {
       case when starts_with(o.chain, 'polkadot:') then (select text from bundle where cid = v.bundle_cid) end as "bundleText"
     from open_item o join run r on r.id = o.run_id join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
     where o.run_id = any(${runIds}::text[]) and o.kind = 'call' and o.chain is not null and o.valid_until_ms is not null`
-  return new Map(
-    callsSchema.parse(rows).map(({ key, slot, bundleText, code, ...report }) => {
-      const settlements = bundleText === null ? [] : callNamesSchema.parse(JSON.parse(bundleText)).settlements
-      const call = settlements.find((step) => step.slot === Math.floor(slot / 256))?.call?.name
-      return [
-        key,
-        {
-          retryAfterMs: deliverableUntilMs(report),
-          ...(call && { call }),
-          ...(code !== null && isSlotTaken({ code }) && { needsDeclaration: true }),
-        },
-      ]
-    }),
-  )
+  return new Map(callsSchema.parse(rows).map(({ key, ...call }) => [key, describeCall(call)]))
+}
+
+/** Returns the fields that an open item gets from its failed call. */
+export function describeCall({ slot, bundleText, code, ...report }: Omit<z.output<typeof callsSchema>[number], 'key'>) {
+  const settlements = bundleText === null ? [] : callNamesSchema.parse(JSON.parse(bundleText)).settlements
+  const call = settlements.find((step) => step.slot === Math.floor(slot / 256))?.call?.name
+  return {
+    retryAfterMs: deliverableUntilMs(report),
+    ...(call && { call }),
+    ...(code !== null && isSlotTaken({ code }) && { needsDeclaration: true }),
+  }
 }
 
 const bundlesSchema = z.array(z.object({ text: z.string(), runs: z.array(z.string()) }))
@@ -113,7 +111,7 @@ async function findSteps(runIds: readonly string[]) {
 }
 
 /** Whether an extra run could repeat work. It would run the newest version, whichever version has opened an item. */
-async function wouldRunRepeatWork(id: string): Promise<boolean> {
+export async function wouldRunRepeatWork(id: string): Promise<boolean> {
   const rows = await database().$queryRaw`select b.text from deployment d
     join deployment_version v on v.deployment_id = d.id and v.n = d.version join bundle b on b.cid = v.bundle_cid where d.id = ${id}`
   const [bundle] = z.array(z.object({ text: z.string() })).parse(rows)

@@ -1,7 +1,7 @@
 import { type Hex, zeroAddress } from 'viem'
 import { hex32, type OpenItem, type RetryPreview } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type StoredCall, withoutRetryAdvice } from '@/engine/server'
+import { type Engine, type StoredCall, withoutRetryAdvice } from '@/engine/server'
 import type { RequestWithHeaders } from '../access/roles'
 import { isWithheld } from '../access/withheld'
 import type { Call, Reply } from '../http/use-case'
@@ -16,7 +16,11 @@ type RetryFields = Partial<Pick<OpenItem, 'canRetry' | 'readsAgain' | 'needsDecl
 /** Returns the fields of an open item that change if its report came from a source, and so is not signed again. */
 export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, remedy }: StoredItem): Promise<RetryFields> {
   if (!canRetry || slot < 0) return {}
-  const choice = await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot })
+  return fieldsOfChoice(await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot }), remedy)
+}
+
+/** Returns the fields of an open item that say what its retry does. `remedy` is the item’s stored advice. */
+export function fieldsOfChoice(choice: Awaited<ReturnType<Engine['chooseRetry']>>, remedy: string): RetryFields {
   if (choice.kind === 'sign_stored') return {}
   const withAdvice = (advice: string) => `${withoutRetryAdvice(remedy)} ${advice}`.trim()
   if (choice.kind === 'read_again') return { readsAgain: true, needsDeclaration: undefined, remedy: withAdvice(READ_AGAIN) }

@@ -145,12 +145,8 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
   const month = (day: Work) =>
     repeatWork(MONTH_DAYS, sumWork([day, repeatWork(inputs.hasOperators ? 0 : Math.min(day.transactions, 1), signerSet)]))
   const openGapOf = quietIntervalsOf(inputs.content, catalogue, Date.now())
-  // A heartbeat guarantees no write while the sources are closed or waiting. Few dated sources ever publish ahead, so that does not count.
-  const gapOf = (node: string) => {
-    const idle = intermittentOutputsOf(inputs.content.plan.steps, catalogue).get(node)
-    const onlyMayAnnounce = idle?.announcedGapMs === 0 && !idle.hasCondition && idle.warmUpMs === 0
-    return idle && !onlyMayAnnounce ? null : openGapOf(node)
-  }
+  const gapOf = (node: string) =>
+    mayBeIdle(intermittentOutputsOf(inputs.content.plan.steps, catalogue).get(node)) ? null : openGapOf(node)
   const [separateRates, groupRates] = [minWritesPerDayOf(separate, gapOf), minWritesPerDayOf(grouped, gapOf)]
   // A group costs least if its feeds are due together: the runs that write a rarer feed also write all the more frequent ones.
   const quietDay = sumWork([
@@ -190,6 +186,14 @@ export function costOn(chain: PricedChain, inputs: CostInputs): ChainCost {
       group: { feeds: grouped.length, oneDue: priceOf(groupWorks(1).values), allDue: priceOf(groupWorks(grouped.length).values) },
     }),
   }
+}
+
+type Availability = ReturnType<ReturnType<typeof intermittentOutputsOf>['get']>
+
+/** A heartbeat guarantees no write while the sources are closed or waiting. Few dated sources ever publish ahead, so that does not count. */
+export function mayBeIdle(idle: Availability): boolean {
+  const onlyMayAnnounce = idle?.announcedGapMs === 0 && !idle.hasCondition && idle.warmUpMs === 0
+  return idle !== undefined && !onlyMayAnnounce
 }
 
 type Target = CostInputs['targets'][number]

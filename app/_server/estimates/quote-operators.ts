@@ -1,6 +1,6 @@
 import type { Quote } from '@/app/_schemas'
 import { type BundleContent, findBrick, type OwnerKey, operatorsOf, type SecretNeed } from '@/engine/core'
-import { CARRIED_STATE, findCallOnlyChains, missingCapabilities, operatorNeeds, setSecretCommand } from '@/engine/server'
+import { CARRIED_STATE, type Engine, findCallOnlyChains, missingCapabilities, operatorNeeds, setSecretCommand } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { recoveryWarnings, runtimeWarnings, withPresence } from '../deployments/operator-views'
 import { requestLimitWarnings } from '../deployments/warnings/request-limit-warnings'
@@ -50,7 +50,7 @@ export async function quoteOperators(
 }
 
 /** The commands that give a node the secrets that it lacks. They keep a secret’s present hosts, which other deployments may need. */
-const secretCommands = (
+export const secretCommands = (
   needed: readonly SecretNeed[],
   owner: OwnerKey,
   held: readonly { owner: string; name: string; hosts: readonly string[] }[],
@@ -65,10 +65,20 @@ const secretCommands = (
  * Whether the named operators can take over a deployment’s state from simulated workers. One older node rules that out, because it could
  * not read the terms, and the committee would tolerate one fault less.
  */
-export async function canCarryState(deployment: OwnerKey, { plan }: BundleContent, terms: QuotedTerms): Promise<boolean> {
-  const named = operatorsOf(terms)?.map(({ address }) => address)
+export async function canCarryState(deployment: OwnerKey, content: BundleContent, terms: QuotedTerms): Promise<boolean> {
+  const named = stateReceiversOf(content, terms)
+  if (!named || !(await installation().hasStateToCarry(deployment))) return false
+  return canAllReadState(named, await installation().listOperators())
+}
+
+/** Returns the addresses of the operators that would receive a workflow’s state, or undefined if it has no state or no operators. */
+export function stateReceiversOf({ plan }: BundleContent, terms: QuotedTerms): string[] | undefined {
   const isStateful = plan.steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.stateful)
-  if (!named || !isStateful || !(await installation().hasStateToCarry(deployment))) return false
-  const nodes = (await installation().listOperators()).flatMap(({ address, about }) => (about && named.includes(address) ? about : []))
+  return isStateful ? operatorsOf(terms)?.map(({ address }) => address) : undefined
+}
+
+/** Whether every named node that has described itself can read a carried state. */
+export function canAllReadState(named: readonly string[], operators: Awaited<ReturnType<Engine['listOperators']>>): boolean {
+  const nodes = operators.flatMap(({ address, about }) => (about && named.includes(address) ? about : []))
   return nodes.every(({ features }) => features?.includes(CARRIED_STATE.name))
 }

@@ -1,9 +1,6 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import sources from '@/bricks/sources'
-import * as core from '@/engine/core'
-import * as sessions from '../access/owner-session'
-import { stubInstallation } from '../testing/stand-ins.fixture'
-import { namedClientsOf, quoteSecrets } from './quote-secrets'
+import { namedClientsOf, secretStateOf } from './quote-secrets'
 
 test.each([
   ['fund', [{ name: 'KEY', clientId: 'fund' }]],
@@ -15,17 +12,14 @@ test.each([
   expect(namedClientsOf({ brick: sources.id, version: sources.version, config })).toEqual(expected)
 })
 
+const keyFor = (...hosts) => [{ name: 'KEY', hosts }]
+
 test.each([
-  ['ready if it is set for all hosts', { hosts: ['a', 'b', 'c'] }, { state: 'ready' }],
-  ['not ready if it lacks one host', { hosts: ['a'] }, { state: 'host' }],
-  ['missing if it is not set', {}, { state: 'missing' }],
-  ['unknown to anybody but its owner', { hosts: ['a', 'b'], caller: 'stranger' }, { state: 'unknown' }],
-  ['the operators’ own if only nodes send it', { hasOperators: true }, { state: 'unknown', isOperatorsOwn: true }],
-  ['needed only for the installation’s hosts with operators', { hasOperators: true, hosts: ['a'], own: ['a'] }, { state: 'ready' }],
-])('a quoted secret is %s', async (_, { hosts, caller = 'owner', hasOperators = false, own }, expected) => {
-  const needsOf = (hosts) => (hosts ? [{ name: 'KEY', hosts }] : [])
-  stubInstallation({ listSecrets: async () => needsOf(hosts) })
-  vi.spyOn(sessions, 'findSignedInOwner').mockResolvedValue(caller)
-  vi.spyOn(core, 'secretNeeds').mockImplementation((_content, _catalogue, side) => needsOf(side === 'installation' ? own : ['a', 'b']))
-  expect(await quoteSecrets({ plan: { steps: [] } }, 'owner', hasOperators, {})).toEqual([{ name: 'KEY', hosts: ['a', 'b'], ...expected }])
+  ['ready if it is set for all hosts', keyFor('a', 'b'), keyFor('a', 'b', 'c'), { state: 'ready' }],
+  ['not ready if it lacks one host', keyFor('a', 'b'), keyFor('a'), { state: 'host' }],
+  ['missing if it is not set', keyFor('a', 'b'), [], { state: 'missing' }],
+  ['unknown to anybody but its owner', keyFor('a', 'b'), null, { state: 'unknown' }],
+  ['the operators’ own if only nodes send it', [], [], { state: 'unknown', isOperatorsOwn: true }],
+])('a quoted secret is %s', (_, ownersNeeds, known, expected) => {
+  expect(secretStateOf('KEY', ownersNeeds, known)).toEqual(expected)
 })

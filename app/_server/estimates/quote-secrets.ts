@@ -1,5 +1,5 @@
 import type { Quote } from '@/app/_schemas'
-import { type BundleContent, findBrick, type OwnerKey, secretNeeds, valueAt } from '@/engine/core'
+import { type BundleContent, findBrick, type OwnerKey, type SecretNeed, secretNeeds, valueAt } from '@/engine/core'
 import { findSignedInOwner } from '../access/owner-session'
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
@@ -21,13 +21,22 @@ export async function quoteSecrets(
   const clients = content.plan.steps.filter(({ kind }) => hasOperators && kind !== 'effect').flatMap(namedClientsOf)
   return needs.map(({ name, hosts }) => {
     const clientId = clients.find((client) => client.name === name)?.clientId
-    const shared = { name, hosts, ...(clientId && { clientId }) }
-    const need = ownersNeeds.find((one) => one.name === name)
-    if (!need) return { ...shared, state: 'unknown', isOperatorsOwn: true }
-    const secret = known?.find((one) => one.name === name)
-    const state = !known ? 'unknown' : !secret ? 'missing' : need.hosts.every((host) => secret.hosts.includes(host)) ? 'ready' : 'host'
-    return { ...shared, state }
+    return { name, hosts, ...(clientId && { clientId }), ...secretStateOf(name, ownersNeeds, known) }
   })
+}
+
+/** Compares what the owner must set for a secret with what they have set. `known` is null unless the caller is that owner. */
+export function secretStateOf(
+  name: string,
+  ownersNeeds: readonly SecretNeed[],
+  known: readonly { name: string; hosts: readonly string[] }[] | null,
+): Pick<NonNullable<Quote['secrets']>[number], 'state' | 'isOperatorsOwn'> {
+  const need = ownersNeeds.find((one) => one.name === name)
+  if (!need) return { state: 'unknown', isOperatorsOwn: true }
+  if (!known) return { state: 'unknown' }
+  const secret = known.find((one) => one.name === name)
+  if (!secret) return { state: 'missing' }
+  return { state: need.hosts.every((host) => secret.hosts.includes(host)) ? 'ready' : 'host' }
 }
 
 /** Lists the secrets that a step sends to a token URL together with an OAuth2 client ID that the workflow states. */

@@ -7,6 +7,7 @@ import { bundleOf, feedGraph, termsOf } from '@/engine/runtime/testing/installat
 import { serveApi } from '../api/router'
 import { database } from '../database'
 import { member, requireToken, root, serveTeam, Visitor } from '../team/team.fixture'
+import { readNodeInvitation } from './join'
 
 let team: Awaited<ReturnType<typeof serveTeam>>
 beforeAll(async () => {
@@ -87,6 +88,43 @@ test('an invitation ends when it is withdrawn or expires, and with its creator�
   expect([await listed(withdrawn.id), await listed(expired.id)]).toMatchObject([{ state: 'withdrawn' }, { state: 'expired' }])
   vi.stubEnv('PHAT_ACCESS_TOKEN', 'another-access-token')
   expect(await join(rotated.token)).toBe(INVALID)
+})
+
+test('a member’s invitation outlasts a change of the access token', async () => {
+  const { token } = await invite(await member('Ann', 'admin'))
+  vi.stubEnv('PHAT_ACCESS_TOKEN', 'another-access-token')
+  expect(await join(token)).toBe('ok')
+})
+
+test('a known operator keeps its name, and uses the invitation up', async () => {
+  const [{ id, token }, key] = [await invite(), newKey()]
+  await root.does('addOperator', { body: { name: 'Earlier', address: key.address } })
+  expect(await join(token, key, 'New')).toBe('ok')
+  expect(await listed(id)).toMatchObject({ state: 'joined', operator: { name: 'Earlier' } })
+})
+
+test('a node cannot join under another name than it has signed', async () => {
+  const [{ token }, key] = [await invite(), newKey()]
+  const signature = key.sign(joinDigest({ instance: (await team.engine.instance()).id, token, name: 'Signed' }))
+  expect(await stranger.tries('joinAsOperator', { body: { token, name: 'Other', address: key.address, signature } })).toBe('bad_signature')
+})
+
+test('a refusal says why an invitation cannot be used', async () => {
+  const [expired, withdrawn, used, open] = [await invite(), await invite(), await invite(), await invite()]
+  const [removed, banned] = [newKey(), newKey()]
+  await database().pass.update({ where: { id: expired.id }, data: { expiresMs: Date.now() - 1 } })
+  expect(await root.does('withdrawNodeInvitation', { params: { id: withdrawn.id } })).toMatchObject({ state: 'withdrawn' })
+  await join(used.token, removed)
+  await root.does('removeOperator', { params: { address: removed.address } })
+  await root.does('addOperator', { body: { name: 'Banned', address: banned.address } })
+  await root.does('banOperator', { params: { address: banned.address } })
+  for (const [{ token }, { address }, reason] of [
+    [expired, newKey(), 'has expired'],
+    [withdrawn, newKey(), 'was withdrawn'],
+    [used, removed, 'an admin has removed it'],
+    [open, banned, 'is banned'],
+  ] as const)
+    await expect(readNodeInvitation({ body: { token, address } })).rejects.toThrow(reason)
 })
 
 test('a node reads the installation’s replies and refusals', async () => {

@@ -2,9 +2,9 @@ import { hex32, type SecretInfo, type UsedBy } from '@/app/_schemas'
 import { type OwnerKey, operatorsOf } from '@/engine/core'
 import { heldSecretOf } from '@/engine/server'
 import { visibleDeploymentsFilter } from '../access/hidden'
-import { bundleFacts } from '../bundles/bundles'
+import { type BundleFacts, bundleFacts } from '../bundles/bundles'
 import { database } from '../database'
-import { newestVersions } from '../queries/deployment-rows'
+import { newestVersions, type VersionTerms } from '../queries/deployment-rows'
 
 /** The deployments that use each secret and each host, by name, and those whose operators hold a secret. */
 export type Usage = Record<'secrets' | 'hosts', Map<string, UsedBy>> & { held: Map<string, SecretInfo['heldByOperators']> }
@@ -25,6 +25,16 @@ export async function findUsage(owner: OwnerKey, request: Request): Promise<Usag
     db,
     [...versions.values()].map(({ bundleId }) => bundleId),
   )
+  return usageOf(owner, rows, versions, facts)
+}
+
+/** Groups deployments by the secrets and hosts of their newest versions. */
+export function usageOf(
+  owner: OwnerKey,
+  rows: readonly { id: string; name: string; status: string }[],
+  versions: ReadonlyMap<string, VersionTerms>,
+  facts: ReadonlyMap<string, BundleFacts>,
+): Usage {
   const usage: Usage = { secrets: new Map(), hosts: new Map(), held: new Map() }
   for (const { id, name, status } of rows) {
     const version = versions.get(id)

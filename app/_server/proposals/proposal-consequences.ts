@@ -1,3 +1,4 @@
+import type { DeploymentWarning } from '@/app/_schemas'
 import {
   isConsequenceCode,
   listProposedConsequences,
@@ -13,7 +14,7 @@ import { withConsumerWarnings } from '../deployments/warnings/consumer-warnings'
 import { termsWarnings } from '../deployments/warnings/terms-warnings'
 import { installation } from '../installation'
 import { findConsumers } from '../queries/consumer-rows'
-import { checkDraftGrants, findingWarnings, usesSafe } from '../safe-grants/check-grants'
+import { type CheckedGrants, checkDraftGrants, findingWarnings, usesSafe } from '../safe-grants/check-grants'
 import { otherJobWarnings } from '../safe-grants/other-jobs'
 
 /** The approver’s page polls, and comparing hundreds of feeds takes a while. */
@@ -51,6 +52,11 @@ export async function safeConsequencesOf(
   if (act.action !== 'upgrade') return []
   const grants = await checkDraftGrants(act.deployment, act.terms, () => readBundle(after.bundle).content)
   const repeats = usesSafe(act.terms) ? await otherJobWarnings(readBundle(after.bundle).content, readBundle(before.bundle).content) : []
+  return describeSafes(grants, repeats)
+}
+
+/** Turns repeated payments, the findings about grants and the Safes’ balances into consequences. */
+export function describeSafes(grants: CheckedGrants, repeats: readonly DeploymentWarning[]): ProposedConsequence[] {
   const balances = grants.reviews.flatMap(({ account, balances }) =>
     balances.length > 0 ? `The Safe ${account.safe} holds ${balances.join(' and ')}.` : [],
   )

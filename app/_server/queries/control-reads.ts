@@ -42,7 +42,10 @@ export async function readMovable(chain: Chain, contract: Address, maxAgeMs = 0)
 /** Reads whether a feed group exists, and whether it is frozen. */
 export const readGroupState = (chain: Chain, group: Address): Promise<'absent' | 'active' | 'frozen' | 'unknown'> =>
   readIsFrozen(chain, group).then(
-    (isFrozen) => (isFrozen === null ? 'absent' : isFrozen ? 'frozen' : 'active'),
+    (isFrozen) => {
+      if (isFrozen === null) return 'absent'
+      return isFrozen ? 'frozen' : 'active'
+    },
     (error: unknown) => nullOnFault(error) ?? 'unknown',
   )
 

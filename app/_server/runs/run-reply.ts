@@ -13,12 +13,14 @@ export async function getRun({ params: { id }, query }: Call<'getRun'>, request:
   const withTraces = query.traces === 'true'
   if (await isLargeReply(database(), id, withTraces)) return buildInJob(id, withTraces, request)
   if (!(await hasUnmadePayments(database(), id))) return readRun(id, { withTraces })
-  // The replay only adds the unsent payments, so a run is still shown if no job process is free.
   return buildInJob(id, withTraces, request, REPLAY_TIMEOUT_MS).catch((error: unknown) => {
-    if (error instanceof Fault && error.code !== 'client_left') return readRun(id, { withTraces })
+    if (canSkipReplay(error)) return readRun(id, { withTraces })
     throw error
   })
 }
+
+/** The replay only adds the unsent payments, so a run is still shown if no job process is free. */
+export const canSkipReplay = (error: unknown): boolean => error instanceof Fault && error.code !== 'client_left'
 
 const buildInJob = (run: Hex, withTraces: boolean, { headers, signal }: Request, timeoutMs = JOB_TIMEOUT_MS): Promise<Response> =>
   runJob(

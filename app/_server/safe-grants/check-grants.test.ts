@@ -1,43 +1,36 @@
-import { expect, test, vi } from 'vitest'
-import * as server from '@/engine/server'
-import { stubInstallation } from '../testing/stand-ins.fixture'
-import { checkDraftGrants, findingWarnings, presentGrants } from './check-grants'
+import { expect, test } from 'vitest'
+import { MAX_SAFE_READS } from '@/engine/server'
+import { countReadableJobs, findingWarnings, forTestSafe, presentGrant } from './check-grants'
 
 const account = { chain: 'c', safe: 'real', job: 'a', jobName: 'A' }
-const terms = { targets: { pay: [{ contract: 'safe' }] }, committee: { n: 4 } }
-
-function check(accounts, review = {}) {
-  stubInstallation({
-    chains: new Map([['c', { settings: {} }]]),
-    readSafeJob: async () => 'read',
-    isTestSafe: (_, safe) => safe === 'test',
-  })
-  vi.spyOn(server, 'listAccounts').mockReturnValue(accounts)
-  vi.spyOn(server, 'countSafeReads').mockReturnValue(server.MAX_SAFE_READS / 2)
-  vi.spyOn(server, 'reviewGrants').mockImplementation((jobs) => jobs.map((job) => ({ ...job, findings: [], files: ['file'], ...review })))
-  return checkDraftGrants(null, terms, () => ({}))
-}
+const half = MAX_SAFE_READS / 2
 
 test.each([
-  [['a', 'b'], ['read', 'read'], false],
-  [['a', 'b', 'c'], ['read', 'read', null], true],
-])('the jobs %j are read only up to the limit', async (jobs, facts, isOver) => {
-  const { reviews, isOverReadLimit } = await check(jobs.map((job) => ({ ...account, job })))
-  expect([reviews.map((review) => review.facts), isOverReadLimit]).toEqual([facts, isOver])
+  [[half, half], 2],
+  [[half, half, 1], 2],
+  [[half, half + 1, 1], 1],
+])('of jobs that need %j reads, %i are read', (reads, expected) => {
+  expect(countReadableJobs(reads)).toBe(expected)
 })
 
 test.each([
-  ['real', { code: 'safe_invalid' }, true, 'safe_invalid', 'Own remedy'],
-  ['test', { code: 'safe_invalid' }, true, 'safe_setup_needed', 'Once this is deployed, choose “Use a test Safe”'],
-  ['test', { code: 'safe_empty' }, true, 'safe_empty', 'Use a test Safe'],
-  ['test', { code: 'other', file: 'move' }, true, 'other', 'keeps the used ids'],
-  ['test', { code: 'other', file: 'revoke' }, false, 'other', 'Revoke the job'],
-  ['test', { code: 'other', file: 'approvals' }, true, 'other', 'Own remedy'],
-  ['test', { code: 'other' }, true, 'other', 'Own remedy'],
-])('only a test Safe has buttons in place of files: a %s Safe with %j', async (safe, finding, isInUse, code, remedy) => {
-  const [grant] = presentGrants(await check([{ ...account, safe }], { isInUse, findings: [{ ...finding, remedy: 'Own remedy' }] }))
-  expect(grant.findings).toMatchObject([{ code, remedy: expect.stringContaining(remedy) }])
-  expect([grant.isTestSafe, grant.files]).toEqual(safe === 'test' ? [true, []] : [undefined, ['file']])
+  [true, [true, []]],
+  [false, [undefined, ['file']]],
+])('a grant has files unless its Safe is a test Safe: %s', (isTestSafe, expected) => {
+  const grant = presentGrant({ account, findings: [], files: ['file'] }, null, isTestSafe)
+  expect([grant.isTestSafe, grant.files]).toEqual(expected)
+})
+
+test.each([
+  [{ code: 'safe_invalid' }, true, 'safe_setup_needed', 'Once this is deployed, choose “Use a test Safe”'],
+  [{ code: 'safe_empty' }, true, 'safe_empty', 'Use a test Safe'],
+  [{ code: 'other', file: 'move' }, true, 'other', 'keeps the used ids'],
+  [{ code: 'other', file: 'revoke' }, false, 'other', 'Revoke the job'],
+  [{ code: 'other', file: 'approvals' }, true, 'other', 'Own remedy'],
+  [{ code: 'other' }, true, 'other', 'Own remedy'],
+])('a test Safe’s finding names a button in place of a file: %j', (finding, isInUse, code, remedy) => {
+  const { findings } = forTestSafe({ account, isInUse, findings: [{ ...finding, remedy: 'Own remedy' }] }, true)
+  expect(findings).toMatchObject([{ code, remedy: expect.stringContaining(remedy) }])
 })
 
 test.each([

@@ -68,9 +68,8 @@ export function testSafeChainOf({ chain, safe }: Pick<StepAccount, 'chain' | 'sa
 }
 
 /** A test Safe has no Transaction Builder, and does not exist before its first use. So its findings name the button instead. */
-function forTestSafe(review: GrantReview, isDraft: boolean): GrantReview {
+export function forTestSafe(review: GrantReview, isDraft: boolean): GrantReview {
   const { account, findings, isInUse } = review
-  if (!testSafeChainOf(account)) return review
   const use = `${isDraft ? 'Once this is deployed, choose' : 'Choose'} “Use a test Safe”.`
   const button = isInUse ? use : 'Choose “Revoke the job” on the deployment’s page.'
   return {
@@ -86,6 +85,16 @@ function forTestSafe(review: GrantReview, isDraft: boolean): GrantReview {
   }
 }
 
+/** Returns how many of the first jobs fit into the limit of a check, given the reads that each needs. */
+export function countReadableJobs(reads: readonly number[]): number {
+  let readsLeft = MAX_SAFE_READS
+  for (const [index, count] of reads.entries()) {
+    readsLeft -= count
+    if (readsLeft < 0) return index
+  }
+  return reads.length
+}
+
 async function checkJobs(
   jobs: SafeJob[],
   id: Hex | null,
@@ -93,20 +102,19 @@ async function checkJobs(
   isDraft: boolean,
 ): Promise<CheckedGrants> {
   const forwarder = id && safeForwarderOf(id)
-  let readsLeft = MAX_SAFE_READS
+  const readable = countReadableJobs(jobs.map((job) => countSafeReads(job)))
   const read = await Promise.all(
-    jobs.map(async (job): Promise<ReadJob> => {
-      readsLeft -= countSafeReads(job)
-      if (readsLeft >= 0) return readJob(job, id, terms)
+    jobs.map(async (job, index): Promise<ReadJob> => {
+      if (index < readable) return readJob(job, id, terms)
       const chainName = installation().chains.get(job.account.chain)?.settings.name ?? job.account.chain
       return { ...job, chainName, facts: null, isOverReadLimit: true }
     }),
   )
   return {
     forwarder,
-    isOverReadLimit: readsLeft < 0,
+    isOverReadLimit: readable < jobs.length,
     reviews: reviewGrants(read, { forwarder, isDraft, isSimulated: !operatorsOf(terms), nowMs: Date.now() }).map((review) =>
-      forTestSafe(review, isDraft),
+      testSafeChainOf(review.account) ? forTestSafe(review, isDraft) : review,
     ),
   }
 }
@@ -144,17 +152,24 @@ export async function checkDraftGrants(
 }
 
 export const presentGrants = ({ forwarder, reviews }: CheckedGrants): SafeGrant[] =>
-  reviews.map(({ account, findings, isInUse: _, setup: __, ...review }) => ({
-    ...review,
-    node: account.node,
-    chain: account.chain,
-    safe: account.safe,
-    job: account.jobName,
-    forwarder,
-    ...(testSafeChainOf(account) && { isTestSafe: true as const, files: [] }),
-    paymentId: describeId(account),
-    findings: findings.map(({ code, message, remedy, file }) => ({ code, message, remedy, ...(file && { file }) })),
-  }))
+  reviews.map((review) => presentGrant(review, forwarder, testSafeChainOf(review.account) !== undefined))
+
+/** Formats a review for the API. A test Safe gets no files, because it has no Transaction Builder. */
+export const presentGrant = (
+  { account, findings, isInUse: _, setup: __, ...review }: GrantReview,
+  forwarder: Hex | null,
+  isTestSafe: boolean,
+): SafeGrant => ({
+  ...review,
+  node: account.node,
+  chain: account.chain,
+  safe: account.safe,
+  job: account.jobName,
+  forwarder,
+  ...(isTestSafe && { isTestSafe: true as const, files: [] }),
+  paymentId: describeId(account),
+  findings: findings.map(({ code, message, remedy, file }) => ({ code, message, remedy, ...(file && { file }) })),
+})
 
 /** These findings can cost money without any call failing. */
 const CONFIRMED_CODES = [

@@ -1,61 +1,74 @@
-import { expect, test, vi } from 'vitest'
-import { Fault } from '@/bricks/kit'
-import * as core from '@/engine/core'
-import * as server from '@/engine/server'
-import { stubDatabase, stubInstallation } from '../testing/stand-ins.fixture'
-import { otherJobWarnings } from './other-jobs'
+import { zeroAddress, zeroHash } from 'viem'
+import { expect, test } from 'vitest'
+import { encodeSafePayload } from '@/bricks/kit/safe/payload'
+import { groupOtherJobs, isComparable, isNewJob, isVersionInUse, itemsOf, judgeOtherJob } from './other-jobs'
 
-const jobOf = (job, fields) => ({
-  node: 'pay',
-  chain: 'c',
-  safe: 's',
-  job,
-  jobName: job,
-  ids: {},
-  paymentId: { main: { node: 'list' } },
-  ...fields,
-})
-const contentOf = (accounts, kind = 'observe') => ({ accounts, plan: { steps: [{ id: 'list', kind }] } })
+const accountOf = (job, fields) => ({ chain: 'c', safe: 's', job, jobName: job, ids: {}, paymentId: { main: { node: 'list' } }, ...fields })
 const [ASKS, NOTES, NONE] = [[['safe_paid_by_other_job', true]], [['safe_ids_unchecked', undefined]], []]
-const item = { key: '0x01', callsHash: '0xaa' }
-const unused = { isSameList: true, keysUsed: 0n }
+const items = [
+  { key: '0x01', callsHash: '0xaa' },
+  { key: '0x02', callsHash: '0xbb' },
+]
+const paid = (...hashes) => ({ keysUsed: 1n, isGranted: true, records: hashes.map((callsHash) => ({ callsHash })) })
+const unused = { keysUsed: 0n, isGranted: true, records: [] }
 
 test.each([
-  ['has paid one of its items', { paid: ['0xaa'] }, ASKS],
-  ['has paid an item of an earlier dry run', { earlier: [{ key: '0x02', callsHash: '0xbb' }], paid: ['0x00', '0xbb'] }, ASKS],
-  ['has paid the same id with other calls', { paid: ['0xbb'] }, NONE],
+  ['has paid the first of its items', { use: paid('0xaa') }, ASKS],
+  ['has paid a later item', { use: paid('0x00', '0xbb') }, ASKS],
+  ['has paid the same id with other calls', { use: paid('0xbb') }, NONE],
   ['takes its ids from the same source', { isSameList: true }, ASKS],
-  ['has a similar name, and other calls', { hasSimilarName: true, hasSimilarCalls: false }, ASKS],
-  ['has another name and other calls', { paid: ['0xaa'], hasSimilarCalls: false }, NONE],
-  ['has paid nothing, but is granted and in use', unused, ASKS],
-  ['has paid nothing, and is not granted', { ...unused, isGranted: false }, NONE],
-  ['has paid nothing, and its deployment is closed', { ...unused, status: 'closed' }, NONE],
-  ['has paid nothing, and its version was replaced', { ...unused, newest: 2 }, NONE],
-  ['has paid from the same source before it was closed', { isSameList: true, status: 'closed', isGranted: false }, ASKS],
-  ['has the same source, and cannot be read', { isSameList: true, isDown: true }, ASKS],
-  ['has another source, and cannot be read', { isDown: true }, NOTES],
-  ['cannot be compared without a dry run', { calls: {} }, NOTES],
-  ['cannot be compared with future messages', { calls: {}, kind: 'trigger' }, NONE],
-  ['belongs to another Safe', { isSameList: true, other: { safe: 'other' } }, NONE],
-  ['keeps no ids', { isSameList: true, other: { ids: undefined } }, NONE],
-  ['is the same job', { isSameList: true, other: { job: 'new' } }, NONE],
-  ['is part of the running version', { isSameList: true, running: contentOf([jobOf('old')]) }, NONE],
-  ['was already there beside the running job', { isSameList: true, running: contentOf([jobOf('new')]) }, NONE],
-])('a job is compared with another that %s', async (_, given, expected) => {
-  const { keysUsed = 1n, isGranted = true, paid = [], status = 'running', newest = 1, calls = { pay: '0x' }, earlier = [] } = given
-  const deployment = { name: 'Old', status, versions: [{ n: newest }] }
-  stubDatabase({ deploymentVersion: { findMany: async () => [{ n: 1, bundle: { text: '' }, deployment }] } })
-  stubInstallation({ chains: new Map([['c', {}]]) })
-  vi.spyOn(core, 'readBundle').mockReturnValue({ content: contentOf([jobOf('old', given.other)]) })
-  vi.spyOn(server, 'listAccounts').mockImplementation(({ accounts }) => accounts)
-  vi.spyOn(server, 'hashedItemsOf').mockImplementation((payload) => payload && [item])
-  vi.spyOn(server, 'hasSimilarName').mockReturnValue(given.hasSimilarName ?? false)
-  vi.spyOn(server, 'makesSimilarCalls').mockReturnValue(given.hasSimilarCalls ?? true)
-  vi.spyOn(server, 'derivesSameIds').mockReturnValue(given.isSameList ?? false)
-  vi.spyOn(server, 'readJobUse').mockImplementation(async () => {
-    if (given.isDown) throw new Fault('chain_unreachable', 'The node is down.', { remedy: '' })
-    return { keysUsed, isGranted, records: paid.map((callsHash) => ({ callsHash })) }
-  })
-  const warnings = await otherJobWarnings(contentOf([jobOf('new')], given.kind), given.running, calls, { pay: earlier })
+  ['has a similar name', { name: 'NEW' }, ASKS],
+  ['has paid nothing, but is granted and in use', { isSameList: true, use: unused }, ASKS],
+  ['has paid nothing, and is not granted', { isSameList: true, use: { ...unused, isGranted: false } }, NONE],
+  ['has paid nothing, and is not in use', { isSameList: true, use: unused, isInUse: false }, NONE],
+  ['has paid from the same source before it was closed', { isSameList: true, use: { ...paid(), isGranted: false }, isInUse: false }, ASKS],
+  ['has the same source, and cannot be read', { isSameList: true, use: undefined }, ASKS],
+  ['has another source, and cannot be read', { use: undefined }, NOTES],
+  ['cannot be compared without a dry run', { items: undefined }, NOTES],
+  ['cannot be compared with future messages', { items: undefined, kind: 'trigger' }, NONE],
+])('a job is compared with another that %s', (_, { name = 'old', kind = 'observe', ...facts }, expected) => {
+  const job = { account: accountOf('new'), content: { plan: { steps: [{ id: 'list', kind }] } } }
+  const comparison = { items, use: paid(), isSameList: false, isInUse: true, ...facts }
+  const warnings = judgeOtherJob(job, { account: accountOf(name), deployment: 'Old' }, comparison)
   expect(warnings.map(({ code, needsConfirmation }) => [code, needsConfirmation])).toEqual(expected)
+})
+
+test.each([
+  ['a similar name and other calls', 'NEW', 'b', true],
+  ['another name and similar calls', 'old', 'a', true],
+  ['another name and other calls', 'old', 'b', false],
+])('a job with %s is comparable', (_, name, asset, expected) => {
+  const jobOf = (name, asset) => ({ account: accountOf(name, { calls: [{ name: 'transfer', asset }] }) })
+  expect(isComparable(jobOf('new', 'a'), jobOf(name, asset))).toBe(expected)
+})
+
+test.each([
+  ['running', 1, true],
+  ['paused', 1, true],
+  ['closed', 1, false],
+  ['running', 2, false],
+])('version 1 of a %s deployment whose newest is %i is in use: %s', (status, n, expected) => {
+  expect(isVersionInUse(1, { status, versions: [{ n }] })).toBe(expected)
+})
+
+test.each([
+  ['is another job of the Safe', accountOf('old'), 1],
+  ['belongs to another Safe', accountOf('old', { safe: 'other' }), 0],
+  ['keeps no ids', accountOf('old', { ids: undefined }), 0],
+  ['is the same job', accountOf('new'), 0],
+  ['is part of the running version', accountOf('running'), 0],
+])('the versions of a job that %s', (_, account, groups) => {
+  const versions = [{ account }, { account }]
+  expect(groupOtherJobs(versions, accountOf('new'), [accountOf('new'), accountOf('running')])).toEqual(Array(groups).fill(versions))
+})
+
+test('only a job that keeps ids and is not running yet is new', () => {
+  const accounts = [accountOf('new'), accountOf('running'), accountOf('new', { ids: undefined })]
+  expect(accounts.map((account) => isNewJob(account, [accountOf('running')]))).toEqual([true, false, false])
+})
+
+test('the items of earlier dry runs are compared too, but do not replace a missing dry run', () => {
+  const pay = encodeSafePayload({ safe: zeroAddress, job: zeroHash, run: zeroHash, rules: [], items: [{ key: zeroHash, calls: [] }] })
+  expect(itemsOf('pay', { pay }, { pay: items })).toMatchObject([{ key: zeroHash }, ...items])
+  expect(itemsOf('pay', {}, { pay: items })).toBeUndefined()
 })

@@ -38,16 +38,39 @@ export async function otherJobWarnings(
   const kept = running ? listAccounts(running, catalogue) : []
   const warnings: DeploymentWarning[] = []
   for (const account of accounts) {
-    if (!account.ids || kept.some((one) => isSameJob(one, account))) continue
-    const payload = Object.hasOwn(calls, account.node) ? calls[account.node] : undefined
-    const earlier = Object.hasOwn(earlierItems, account.node) ? earlierItems[account.node] : undefined
-    const items = hashedItemsOf(payload)?.concat(earlier ?? [])
-    const others = (await findJobsOfSafe(account)).filter((other) => ![...accounts, ...kept].some((own) => isSameJob(own, other.account)))
-    const byJob = [...new Set(others.map((other) => other.account.job))].map((job) => others.filter((other) => other.account.job === job))
+    if (!isNewJob(account, kept)) continue
+    const items = itemsOf(account.node, calls, earlierItems)
+    const byJob = groupOtherJobs(await findJobsOfSafe(account), account, [...accounts, ...kept])
     warnings.push(...(await Promise.all(byJob.map((versions) => compareJobs({ content, account }, versions, items)))).flat())
   }
   return warnings
 }
+
+/** Returns the items of a step’s dry run and of earlier ones, or undefined without a dry run. */
+export function itemsOf(node: string, calls: Readonly<Record<string, Hex>>, earlierItems: Readonly<Record<string, HashedItem[]>>) {
+  const payload = Object.hasOwn(calls, node) ? calls[node] : undefined
+  const earlier = Object.hasOwn(earlierItems, node) ? earlierItems[node] : undefined
+  return hashedItemsOf(payload)?.concat(earlier ?? [])
+}
+
+/** Whether a job keeps ids, and is not one of the running version. */
+export const isNewJob = (account: StepAccount, kept: readonly StepAccount[]): boolean =>
+  Boolean(account.ids) && !kept.some((one) => isSameJob(one, account))
+
+/** Returns the versions of each job that keeps ids in an account’s Safe, apart from the deployment’s own jobs. */
+export function groupOtherJobs(found: readonly OtherJob[], account: StepAccount, own: readonly StepAccount[]): OtherJob[][] {
+  const others = found.filter(
+    (other) => other.account.ids && isSameSafe(other.account, account) && !own.some((one) => isSameJob(one, other.account)),
+  )
+  return [...new Set(others.map((other) => other.account.job))].map((job) => others.filter((other) => other.account.job === job))
+}
+
+/** Whether version `n` is the newest of a deployment that is not closed. */
+export const isVersionInUse = (n: number, { status, versions }: { status: string; versions: readonly { n: number }[] }): boolean =>
+  status !== 'closed' && n === versions[0]?.n
+
+/** Whether another job is enough like a new one to be compared with it. */
+export const isComparable = (job: VersionJob, other: VersionJob): boolean => hasSimilarName(job, other) || makesSimilarCalls(job, other)
 
 /** The module cannot list a Safe’s jobs, so they are taken from all versions that name the Safe, newest first. Closed deployments count. */
 async function findJobsOfSafe(own: StepAccount): Promise<OtherJob[]> {
@@ -60,16 +83,19 @@ async function findJobsOfSafe(own: StepAccount): Promise<OtherJob[]> {
     },
     orderBy: { createdMs: 'desc' },
   })
-  return rows.flatMap(({ n, bundle, deployment: { name, status, versions } }) => {
+  return rows.flatMap(({ n, bundle, deployment }) => {
     const { content } = readBundle(bundle.text)
-    return listAccounts(content, catalogue)
-      .filter((account) => account.ids && isSameSafe(account, own))
-      .map((account) => ({ content, account, deployment: name, isInUse: status !== 'closed' && n === versions[0]?.n }))
+    return listAccounts(content, catalogue).map((account) => ({
+      content,
+      account,
+      deployment: deployment.name,
+      isInUse: isVersionInUse(n, deployment),
+    }))
   })
 }
 
 async function compareJobs(job: VersionJob, versions: OtherJob[], items: HashedItem[] | undefined): Promise<DeploymentWarning[]> {
-  const similar = versions.filter((other) => hasSimilarName(job, other) || makesSimilarCalls(job, other))
+  const similar = versions.filter((other) => isComparable(job, other))
   const [other] = similar
   const chain = installation().chains.get(job.account.chain)
   if (!other || !chain) return []
@@ -78,18 +104,34 @@ async function compareJobs(job: VersionJob, versions: OtherJob[], items: HashedI
     if (error instanceof Fault) return undefined
     throw error
   })
-  if (use?.keysUsed === 0n && !(use.isGranted && similar.some(({ isInUse }) => isInUse))) return []
-
   const isSameList = similar.some((one) => derivesSameIds(job, one, catalogue))
+  return judgeOtherJob(job, other, { items, use, isSameList, isInUse: similar.some(({ isInUse }) => isInUse) })
+}
+
+/** What is known of another job, over all its comparable versions. `use` is undefined if the chain did not respond. */
+interface Comparison {
+  items: HashedItem[] | undefined
+  use: JobUse | undefined
+  isSameList: boolean
+  isInUse: boolean
+}
+
+type JobUse = Awaited<ReturnType<typeof readJobUse>>
+
+function describeUse(use: JobUse | undefined): string {
+  if (!use) return 'may have paid ids'
+  if (use.keysUsed === 0n) return 'is granted'
+  return `has paid ${use.keysUsed} ${use.keysUsed === 1n ? 'id' : 'ids'}`
+}
+
+/** Decides whether a new job may pay again what another job pays. */
+export function judgeOtherJob(job: VersionJob, other: OtherJob, { items, use, isSameList, isInUse }: Comparison): DeploymentWarning[] {
+  if (use?.keysUsed === 0n && !(use.isGranted && isInUse)) return []
   // Unrelated lists may both number their rows from 1, so an id counts only if it was paid with the same calls.
   const paid = items?.filter(({ callsHash }, index) => use?.records[index]?.callsHash === callsHash).length ?? 0
   const { jobName } = other.account
   const subject = `The job “${jobName}” of this Safe, from the deployment “${other.deployment}”,`
-  const used = !use
-    ? 'may have paid ids'
-    : use.keysUsed === 0n
-      ? 'is granted'
-      : `has paid ${use.keysUsed} ${use.keysUsed === 1n ? 'id' : 'ids'}`
+  const used = describeUse(use)
   const remedy = `To continue that job, set Job name to “${jobName}”. Otherwise make sure that the source offers nothing that it pays.`
   const risk = `Paid ids are kept by job name, so “${job.account.jobName}” would pay the same items again.`
   if (paid > 0 || isSameList || hasSimilarName(job, other)) {

@@ -1,5 +1,5 @@
 import { Fault } from '@/bricks/kit'
-import { revokeTransaction } from '@/engine/server'
+import { type GrantReview, revokeTransaction } from '@/engine/server'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { checkGrants, presentGrants, testSafeChainOf } from './check-grants'
@@ -21,14 +21,20 @@ export async function setUpTestSafes({ params: { id } }: Call<'setUpTestSafes'>)
     throw new Fault('test_safe_unavailable', 'The deployment has no job with a test Safe on the local chain.', {
       remedy: 'Have its Safe execute the setup file, or start from “Pay a list” in the guide.',
     })
-  for (const { chain, account, isInUse } of jobs) if (isInUse) await installation().fundTestSafe(chain, account)
-  for (const { chain, account, isInUse, state, setup, files, findings } of await findTestJobs()) {
-    if (state === 'unknown' || (state === 'not_granted' && !setup))
-      throw new Fault('test_safe_unavailable', `The job “${account.jobName}” was not granted. ${findings[0]?.message}`, {
-        remedy: findings[0]?.remedy ?? 'Try again.',
-      })
-    const revoke = !isInUse && files.some(({ kind }) => kind === 'revoke') ? [revokeTransaction(account.job)] : []
-    await installation().callFromTestSafe(chain, account.safe, setup ?? revoke)
-  }
+  for (const { chain, account } of jobs.filter(needsFunds)) await installation().fundTestSafe(chain, account)
+  for (const job of await findTestJobs()) await installation().callFromTestSafe(job.chain, job.account.safe, setupCallsOf(job))
   return { grants: presentGrants(await check()) }
+}
+
+/** A test Safe is funded only for the jobs in use. */
+export const needsFunds = ({ isInUse }: GrantReview): boolean => isInUse
+
+/** Returns the calls that grant a job in use, or revoke an earlier one. @throws {Fault} `test_safe_unavailable`. */
+export function setupCallsOf({ account, isInUse, state, setup, files, findings }: GrantReview) {
+  if (state === 'unknown' || (state === 'not_granted' && !setup))
+    throw new Fault('test_safe_unavailable', `The job “${account.jobName}” was not granted. ${findings[0]?.message}`, {
+      remedy: findings[0]?.remedy ?? 'Try again.',
+    })
+  const revoke = !isInUse && files.some(({ kind }) => kind === 'revoke') ? [revokeTransaction(account.job)] : []
+  return setup ?? revoke
 }

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { zeroAddress } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { DAY_MS } from '@/bricks/kit/time/day'
 import { catalogue, contentOf } from '@/engine/analysis/consequences'
-import * as core from '@/engine/core'
 import { type Consumer, type GraphNode, graphSchema } from '@/engine/core'
 import * as server from '@/engine/server'
-import { listConsumedFeeds, withConsumerWarnings } from './consumer-warnings'
+import { listConsumedFeeds, minAgeLimitsOf, withConsumerWarnings } from './consumer-warnings'
 
 const CHAIN = 'eip155:1'
 const template = graphSchema.parse(JSON.parse(readFileSync('public/templates/price-feeds-demo.json', 'utf8')))
@@ -74,10 +73,7 @@ test.each([
 ])(
   'the gaps %s and %s get a tenth as a margin, but at least a minute, unless a source waits: %s',
   (gapMs, closedMs, hasCondition, limits) => {
-    vi.spyOn(server, 'writeGapsOf').mockReturnValue(() => gapMs)
-    vi.spyOn(core, 'closedGapsOf').mockReturnValue(() => closedMs)
-    vi.spyOn(server, 'intermittentOutputsOf').mockReturnValue({ get: () => ({ hasCondition }) })
-    expect(listConsumedFeeds(aave, [])[0].minAgeLimitMs).toEqual(limits)
+    expect(minAgeLimitsOf(gapMs, closedMs, hasCondition)).toEqual(limits)
   },
 )
 

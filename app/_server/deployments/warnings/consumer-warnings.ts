@@ -12,7 +12,9 @@ interface Version {
 type Views = readonly Pick<DeploymentTarget, 'chain' | 'address' | 'feed'>[]
 
 /** Adds the margin for a slow write that the sample Solidity consumer has. */
-function minAgeLimitsOf(gapMs: number, closedGapMs: number | null): ConsumedFeed['minAgeLimitMs'] {
+export function minAgeLimitsOf(gapMs: number | null, closedGapMs: number | null, hasCondition = false): ConsumedFeed['minAgeLimitMs'] {
+  // A source that waits for a condition may have no value for any length of time.
+  if (gapMs === null || hasCondition) return null
   const marginMs = Math.max(60_000, gapMs / 10)
   return { open: gapMs + marginMs, always: (closedGapMs ?? gapMs) + marginMs }
 }
@@ -25,9 +27,8 @@ export function listConsumedFeeds({ content, terms }: Version, views: Views): (C
   const marketOf = marketPricesOf(content, catalogue, Date.now())
   return content.settlements.flatMap(({ node, feed }) => {
     if (!feed) return []
-    // A source that waits for a condition may have no value for any length of time.
-    const gapMs = intermittentOutputsOf(content.plan.steps, catalogue).get(node)?.hasCondition ? null : gapOf(node)
-    const minAgeLimitMs = gapMs === null ? null : minAgeLimitsOf(gapMs, closedGapOf(node))
+    const hasCondition = intermittentOutputsOf(content.plan.steps, catalogue).get(node)?.hasCondition
+    const minAgeLimitMs = minAgeLimitsOf(gapOf(node), closedGapOf(node), hasCondition)
     const fallGuards = guards.get(node) ?? []
     const market = marketOf(node)
     const targets = (terms.targets[node] ?? []).filter(

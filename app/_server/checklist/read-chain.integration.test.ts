@@ -1,23 +1,28 @@
 import { numberToHex, zeroAddress } from 'viem'
-import { expect, test, vi } from 'vitest'
-import * as origins from '../owners/key-origin'
-import { stubInstallation } from '../testing/stand-ins.fixture'
-import { readChecklistChain } from './read-chain'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { recordKeyOrigin } from '../owners/key-origin'
+import { serveInstallation } from '../testing/installed.fixture'
+import { readChecklistChain, uncountedIdOf } from './read-chain'
 
+const CHAIN = 'eip155:31337'
 const [owner, other, throwaway] = [1, 2, 3].map((n) => numberToHex(n, { size: 20 }))
-const feed = (state, fields) => ({ targets: [{ chain: 'c', feed: { now: { state }, ...fields } }] })
+const feed = (state, fields) => ({ targets: [{ chain: CHAIN, feed: { now: { state }, ...fields } }] })
 const held = (controller) => feed('live', { control: { controller } })
-const account = (controller) => ({ substrateAccounts: [{ chain: 'c', controller }] })
+const account = (controller) => ({ substrateAccounts: [{ chain: CHAIN, controller }] })
 const approvers = { threshold: 2 }
 
+let served: Awaited<ReturnType<typeof serveInstallation>>
+beforeAll(async () => {
+  served = await serveInstallation({ isRunning: false })
+  await recordKeyOrigin(throwaway, true)
+})
+afterAll(() => served?.close())
+
 function read(fields, controller) {
-  const viewFunds = async (_, { including }) => ({ including })
-  stubInstallation({ chains: new Map([['c', { settings: {} }]]), viewBudgets: async () => ({ budgets: [] }), viewFunds })
-  vi.spyOn(origins, 'isThrowawayKey').mockImplementation(async (key) => key === throwaway)
   return readChecklistChain(
-    'c',
-    { id: 'd', owner, targets: [], substrateAccounts: [], ...fields },
-    { chains: controller && { c: { controller } } },
+    CHAIN,
+    { id: 'd', status: 'running', owner, targets: [], substrateAccounts: [], ...fields },
+    { chains: controller && { [CHAIN]: { controller } } },
   )
 }
 
@@ -37,7 +42,6 @@ test.each([
   expect((await read(fields, signed)).controllers).toEqual([expected])
 })
 
-test('the funds must also cover a deployment that is not running yet', async () => {
-  expect((await read({ status: 'paused' })).gas).toEqual({ including: 'd' })
-  expect((await read({ status: 'running' })).gas).toEqual({ including: undefined })
+test('the funds must also cover a deployment that is not running yet', () => {
+  expect(['paused', 'running'].map((status) => uncountedIdOf({ id: 'd', status }))).toEqual(['d', undefined])
 })

@@ -1,0 +1,159 @@
+import { numberToHex } from 'viem'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
+import safeExample from '@/bricks/safe-calls/example.json'
+import { graphSchema } from '@/engine/core'
+import { bundleOf, createOwner, deployGraph, type Installation } from '@/engine/runtime/testing/installation.fixture'
+import { minerOf } from '@/engine/runtime/testing/saved-chain.fixture'
+import { FENCE_KEY } from '@/engine/server'
+import { secretGraph } from '../access/stored-team.fixture'
+import { getSafe } from '../chains/safe-content'
+import { findTrialRun } from '../checklist/source-trial'
+import { database } from '../database'
+import { reviewHeldCalls } from '../dry-runs/held-calls'
+import { openOwnVersion } from '../dry-runs/own-version'
+import { canCarryState } from '../estimates/quote-operators'
+import { quoteSecrets } from '../estimates/quote-secrets'
+import { findResultLines } from '../queries/results/find-results'
+import { getRun } from '../runs/run-reply'
+import { setUpTestSafes } from '../safe-grants/stand-in-safe'
+import { serveInstallation } from '../testing/installed.fixture'
+import { signInAs } from '../testing/sign-in.fixture'
+import { findLastWritingRun } from './form-values'
+import { listOpenItems, wouldRunRepeatWork } from './open-items'
+
+// These tests share one feed that sends a secret. Its engine does not run, so they insert its runs themselves.
+let served: Installation
+let id: `0x${string}`
+let fromOwner: Request
+let fromStranger: Request
+beforeAll(async () => {
+  served = await serveInstallation({ isRunning: false })
+  const { engine, owner, source } = served
+  await engine.putSecret({ owner: owner.key, name: 'KEY', value: 'the secret’s value', hosts: [source.host] })
+  id = await deployGraph(served, secretGraph(source.origin), 4)
+  const requestOf = async (signer) => new Request('http://127.0.0.1/', { headers: { cookie: await signInAs(served, signer) } })
+  fromOwner = await requestOf(owner)
+  fromStranger = await requestOf(createOwner('here', 'stranger'))
+})
+afterAll(() => served?.close())
+beforeEach(async () => {
+  await database().openItem.deleteMany()
+  await database().agreement.deleteMany()
+  await database().run.deleteMany()
+})
+
+/** Inserts a run whose id and act are made of its number. */
+async function insertRun(number: number, status: string, { isAgreed = true } = {}) {
+  const runId = numberToHex(number, { size: 32 })
+  const times = { dueMs: 0, epoch: 0, createdMs: number }
+  await database().run.create({
+    data: { ...times, id: runId, deploymentId: id, number, version: 1, triggerKey: `test-${number}`, input: {}, status, act: { number } },
+  })
+  if (isAgreed) await database().agreement.create({ data: { runId, setHash: '', agreement: {}, createdMs: 0 } })
+  return runId
+}
+
+test('only the owner’s review of held calls opens the secrets', async () => {
+  expect(await openOwnVersion(id, fromOwner)).toMatchObject({ version: 1, secrets: [{ name: 'KEY', value: 'the secret’s value' }] })
+  await expect(reviewHeldCalls({ params: { id } }, fromStranger)).rejects.toMatchObject({ code: 'act_foreign' })
+})
+
+test('a quote shows a secret’s state only to its owner, who need not set one that only operators send', async () => {
+  const { content } = bundleOf(secretGraph(served.source.origin))
+  const quote = (request: Request, hasOperators = false) => quoteSecrets(content, served.owner.key, hasOperators, request)
+  expect(await quote(fromOwner)).toEqual([{ name: 'KEY', hosts: [served.source.host], state: 'ready' }])
+  expect(await quote(fromStranger)).toMatchObject([{ state: 'unknown' }])
+  expect(await quote(fromOwner, true)).toMatchObject([{ state: 'unknown', isOperatorsOwn: true }])
+})
+
+test('the state of simulated workers can be carried to operators', async () => {
+  const content = { plan: { steps: [{ brick: 'deviation', version: 1 }] } }
+  expect(await canCarryState(id, content, { committee: { operators: [{ address: 'new' }] } })).toBe(true)
+})
+
+test('a source trial uses the newest agreed run, and first prefers one that wrote', async () => {
+  await insertRun(1, 'failed')
+  expect(await findTrialRun(id, 1, 0)).toBeUndefined()
+  const [settled, skipped] = [await insertRun(2, 'settled'), await insertRun(3, 'skipped')]
+  await insertRun(4, 'settled', { isAgreed: false })
+  expect([await findTrialRun(id, 1, 0), await findTrialRun(id, 1, 1)]).toEqual([settled, skipped])
+})
+
+test.each([
+  ['settling', 2],
+  ['settled', 2],
+  ['partly_settled', 2],
+  ['skipped', 1],
+  ['failed', 1],
+])('after a settled run and a %s one, a form’s last entry is that of run %i', async (status, number) => {
+  await insertRun(1, 'settled')
+  await insertRun(2, status)
+  expect(await findLastWritingRun(database(), id)).toEqual({ act: { number } })
+})
+
+test('a result is cached only once its run has ended, and until its next event', async () => {
+  const runId = await insertRun(1, 'settled')
+  const showsFailure = []
+  for (const [lastSeq, endedMs, status] of [
+    [1, null, 'settled'],
+    [1, null, 'failed'],
+    [1, 5n, 'settled'],
+    [1, 5n, 'failed'],
+    [2, 5n, 'failed'],
+  ] as const) {
+    await database().run.update({ where: { id: runId }, data: { status, endedMs: 5 } })
+    const lines = await findResultLines(database(), [{ id: runId, lastSeq, endedMs }])
+    showsFailure.push(lines.get(runId)?.result !== undefined)
+  }
+  expect(showsFailure).toEqual([false, true, false, false, true])
+})
+
+test('a job process reads only runs that are large or have unsent payments', async () => {
+  const db = database()
+  const runId = await insertRun(1, 'failed', { isAgreed: false })
+  // Only a job notices that the client has left.
+  const request = new Request('http://127.0.0.1/', { signal: AbortSignal.abort() })
+  const read = () => getRun({ params: { id: runId }, query: {} }, request)
+  await db.run.update({ where: { id: runId }, data: { endedMs: 5 } })
+  expect(await read()).toMatchObject({ id: runId })
+  await db.run.update({ where: { id: runId }, data: { input: 'x'.repeat(200_001) } })
+  await expect(read()).rejects.toMatchObject({ code: 'client_left' })
+
+  const paying = bundleOf(graphSchema.parse(safeExample))
+  const where = { deploymentId: id }
+  const { bundleCid } = await db.deploymentVersion.findFirstOrThrow({ where })
+  onTestFinished(async () => void (await db.deploymentVersion.updateMany({ where, data: { bundleCid } })))
+  await db.bundle.create({ data: { cid: paying.id, text: paying.text, createdMs: 0 } })
+  await db.deploymentVersion.updateMany({ where, data: { bundleCid: paying.id } })
+  await db.run.update({ where: { id: runId }, data: { input: {} } })
+  await db.agreement.create({ data: { runId, setHash: '', agreement: {}, createdMs: 0 } })
+  await expect(read()).rejects.toMatchObject({ code: 'client_left' })
+})
+
+test('only the item of unknown calls holds calls', async () => {
+  for (const [index, key] of [null, FENCE_KEY].entries()) {
+    const run = { deploymentId: id, runId: await insertRun(index + 1, 'failed'), runNumber: index + 1 }
+    await database().openItem.create({ data: { ...run, key, slot: 0, kind: 'call', canRetry: false, reason: '', remedy: '', openedMs: 0 } })
+  }
+  const { items } = await listOpenItems({ params: { id }, query: { limit: 5 } }, fromOwner)
+  expect(items.map(({ holdsCalls }) => holdsCalls)).toEqual([true, undefined])
+})
+
+test('an extra run of a feed repeats no work, but one of an unknown version or with a message may', async () => {
+  const graph = secretGraph(served.source.origin)
+  const send = { ...graph.nodes[0], id: 'send', brick: 'http-send', version: 5, config: { url: served.source.origin } }
+  const wire = { from: { node: 'agree', port: 'value' }, to: { node: 'send', port: 'body' } }
+  const sender = await deployGraph(served, { ...graph, nodes: [...graph.nodes, send], wires: [...graph.wires, wire] }, 4)
+  expect(await Promise.all([id, 'unknown', sender].map(wouldRunRepeatWork))).toEqual([false, true, true])
+})
+
+test('a deployment without a test Safe cannot have one set up', async () => {
+  await expect(setUpTestSafes({ params: { id } })).rejects.toMatchObject({ code: 'test_safe_unavailable' })
+})
+
+test('a Safe’s coin is read in whole units, and a contract that is named twice is read once', async () => {
+  const address = numberToHex(0xabcdef, { size: 20 })
+  await minerOf(served.anvil.url).setBalance({ address, value: 10n ** 17n })
+  const reply = await getSafe({ params: { chain: 'eip155:31337', safe: address }, query: { contracts: [address, address].join() } })
+  expect(reply).toMatchObject({ coin: { decimals: 18, balance: '0.1' }, contracts: [{ address, hasCode: false, token: null }] })
+})
