@@ -30,6 +30,7 @@ import { backupsCheck } from '../health/checks/backups'
 import { createHeartbeat } from '../health/sample-uptime'
 import { skippedRun } from '../runs/new-run'
 import { bundleOf, feedGraph, termsOf } from '../testing/installation.fixture'
+import { createManualClock } from '../testing/test-clock.fixture'
 import { alertCases } from '../use-cases/alerts'
 import { secretCases } from '../use-cases/secrets'
 import { type AlertDeps, createAlertScanner, startAlertLoop } from './alert-loop'
@@ -191,6 +192,20 @@ test('an engine that crashes every 40 seconds still scans, but its first start d
     return scans.mock.calls.length
   }
   expect([await runFor40Seconds(), await runFor40Seconds(), await runFor40Seconds(), await runFor40Seconds()]).toEqual([0, 1, 1, 2])
+})
+
+test('the first full scan is a minute after a start, and the next a minute later', async () => {
+  await client.query(`insert into instance (id, roster_seed, roster_size, created_ms) values ('', '', 1, 0)`)
+  const scans = vi.spyOn(store, 'deploymentActivity')
+  const clock = createManualClock(nowMs)
+  const alerts = startAlertLoop({ ...deps, clock })
+  const counts = []
+  for (const ms of [59_999, 1, 59_999, 1]) {
+    await clock.advance(ms)
+    counts.push(scans.mock.calls.length)
+  }
+  await alerts.stop()
+  expect(counts).toEqual([0, 1, 1, 2])
 })
 
 test('an owner is told once that runs keep failing, and once that it is over, by whatever engine', async () => {

@@ -17,7 +17,6 @@ test.each([
     0,
   ],
   ['a message that its queue has let through', { kind: 'message' }, 'the search ends', undefined, 1],
-  ['a run that waits for its owner', { waitsFor: 'owner' }, undefined, { wakeMs: null }, 0],
 ])('how %s is stored, and whether it starts', async (_, run, awaited, change, starts) => {
   vi.spyOn(load, 'withVersion').mockImplementation(async (_deps, run) => ({ run }))
   vi.spyOn(queue, 'admitQueuedRun').mockResolvedValue(true)

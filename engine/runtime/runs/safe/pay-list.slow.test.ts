@@ -51,6 +51,7 @@ test(`${ROWS} rows are paid at once, count towards no limit afterwards, and thei
   await payments.expire()
   const { run, settlements } = await job.run(rows)
   expect([run.status, settlements.length, await job.paid(1), await job.openItems()]).toEqual(['settled', 1, [ROWS / 8 + 0.5], []])
+  expect(run.reason).toContain(`${ROWS} of ${ROWS + 1} items had already been paid`)
   expect(await job.result(run.id)).toMatchObject({ outputs: { paid: [`inv-${ROWS + 1}`], skipped: { length: ROWS } } })
   expect(await failedChecks(await installation.engine.getEvidence(first.run.id))).toEqual([])
   expect(await failedChecks(await installation.engine.getEvidence(run.id))).toEqual([])
