@@ -12,6 +12,7 @@ import { heldValuesOf } from '../../protocol/health/held-values'
 import { plannedWritesOf } from '../../protocol/health/idle-writes'
 import { type BlockTag, describeNodesBehind } from '../../protocol/health/nodes-behind'
 import { MAX_COUNTED } from '../../protocol/health/open-items'
+import type { RestoreRecord } from '../../protocol/health/restore'
 import { isMaxSkipUpperLimit, maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import type { BundleContent } from '../../workflow/bundle/bundle'
@@ -91,7 +92,7 @@ export async function assessDeployments(
   const committees = await store.committeePresence(running.map(({ id }) => id))
   const operators = new Map(committees.map(({ id, members }) => [id, members]))
   const [stalls, restore, failovers] = await Promise.all([store.chainStalls(), store.lastRestore(), store.failovers()])
-  const installation = { isEngineUp: engines > 0, isOnHold: engines === 0 && restore?.state === 'held', restore }
+  const installation = installationFactsOf(engines, restore)
   const assessed = deployments.map(({ activity, plan, chainIds }) => {
     const { id, blockedFeeds } = activity
     const lag = lags.find(({ chain, tag }) => tagReadsOf(deps, plan).some((read) => read.chain === chain && read.tag === tag))
@@ -130,6 +131,11 @@ export async function assessDeployments(
     )
   })
   return new Map(assessed.map(({ activity, health }) => [activity.id, health]))
+}
+
+/** Returns the facts that all deployments share. A restored copy counts as on hold only while no engine runs. */
+export function installationFactsOf(engines: number, restore: RestoreRecord | null) {
+  return { isEngineUp: engines > 0, isOnHold: engines === 0 && restore?.state === 'held', restore }
 }
 
 /**
