@@ -19,6 +19,7 @@ export const findingSchema = publicFindingSchema.extend({
   remedy: z.string(),
   detail: z.string().optional(),
   itemCause: z.string().optional().meta({ description: 'With the cause `open_items`: the error code that these items share.' }),
+  quotedRun: z.int().optional().meta({ description: 'With the cause `open_items`: the number of the run whose item `detail` quotes.' }),
   chain: z.string().optional(),
   runId: z.string().optional(),
   fix: fixSchema.optional(),

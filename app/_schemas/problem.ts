@@ -8,6 +8,8 @@ export const problemSchema = z.looseObject({
   status: z.int().min(400).max(599),
   detail: z.string(),
   code: z.string(),
+  /** A more specific code, if `code` covers several causes. With `address_unsupported`, it is that of the guard, such as `feed_stale`. */
+  causeCode: z.string().optional(),
   /** What to do, in one sentence. */
   remedy: z.string(),
   /** Whether the same request may succeed later. */

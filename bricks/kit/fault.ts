@@ -12,6 +12,23 @@ export interface SettingsFix {
   version?: number
 }
 
+/**
+ * What a fault’s message says, as fields for the code that decides on it. `toJSON` leaves them out, so they reach no trace, signature or
+ * evidence, and a fault that is restored from that form has none.
+ */
+export interface FaultFacts {
+  /** Whether a request to a chain took too long, for this client, for the node itself or for a gateway between them. */
+  isTimeout?: boolean | undefined
+  /** The HTTP status with which a chain’s node refused a request. */
+  httpStatus?: number | undefined
+  /** Why a call to a contract reverted. */
+  revertReason?: string | undefined
+  /** The function that a formula calls, although it does not exist. */
+  unknownFunction?: string | undefined
+  /** The code of the fault that this one reports under a more general code. */
+  causeCode?: string | undefined
+}
+
 /** The details of a {@link Fault} besides its code and message. */
 export interface FaultOptions {
   /** One sentence on what the workflow’s owner can do about the failure. */
@@ -24,6 +41,7 @@ export interface FaultOptions {
   sources?: readonly MissedSource[]
   /** Changes of settings that resolve the fault, the recommended one first. */
   fixes?: readonly SettingsFix[]
+  facts?: FaultFacts
   cause?: unknown
 }
 
@@ -58,8 +76,10 @@ export class Fault extends Error {
   readonly retryAfterMs: number | undefined
   readonly sources: readonly MissedSource[]
   readonly fixes: readonly SettingsFix[]
+  readonly facts: FaultFacts
 
-  constructor(code: string, message: string, { remedy, retry = false, retryAfterMs, sources = [], fixes = [], cause }: FaultOptions) {
+  constructor(code: string, message: string, options: FaultOptions) {
+    const { remedy, retry = false, retryAfterMs, sources = [], fixes = [], facts = {}, cause } = options
     super(toStorable(message), { cause })
     this.code = code
     this.remedy = toStorable(remedy)
@@ -67,6 +87,7 @@ export class Fault extends Error {
     this.retryAfterMs = retryAfterMs
     this.sources = sources
     this.fixes = fixes
+    this.facts = facts
   }
 
   /** Returns the fault as plain data that is safe to store and send. */

@@ -6,6 +6,7 @@ export async function requestBytes(http: Host['http'], request: HttpRequest, con
   try {
     return await requestWithRetries(http, { ...request, ...(config.expect === 'hash' ? { bytesOnly: true } : { keepBytes: true }) }, config)
   } catch (cause) {
+    // This parses the message of the HTTP client, which is frozen because released bricks fail with it.
     if (!(cause instanceof Fault) || cause.code !== 'http_encoding' || !/not valid .* text/.test(cause.message)) throw cause
     throw notTextFault(cause.message, 'For text in another charset, name the charset in the file’s Content-Type.', cause)
   }

@@ -31,7 +31,7 @@ export function RunsCard({ deployment }: { deployment: Deployment }) {
   const { status, role, targets, nextDueMs } = deployment
   const upkeep = status === 'running' && role !== 'viewer' && targets.find(({ isSampleUpkeep }) => isSampleUpkeep)
   const openItems = deployment.findings?.filter(({ cause }) => cause === 'open_items') ?? []
-  const isQuoted = (run: RunSummary) => openItems.some(({ detail }) => detail?.startsWith(`Run ${run.number}: ${run.reason}`))
+  const isQuoted = (run: RunSummary) => openItems.some(({ quotedRun, detail }) => quotedRun === run.number && detail?.includes(run.reason))
   // The card of the open items already gives this reason, so the row keeps only its result.
   const withoutRepeatedReason = (run: RunSummary): RunSummary =>
     run.status === 'failed' && run.result && isQuoted(run) ? { ...run, titledReason: '' } : run

@@ -69,7 +69,7 @@ export const withholdDeployment = <Summary extends DeploymentSummary>(deployment
 })
 
 /** Leaves a finding its public sentence and the general texts of its cause. The relayer’s address is on the chain. */
-export function withholdFinding({ detail: _, fix, ...finding }: Finding): Finding {
+export function withholdFinding({ detail: _, quotedRun: _run, fix, ...finding }: Finding): Finding {
   const { harm = '', remedy = '' } = isCause(finding.cause) ? CAUSES[finding.cause] : {}
   return { ...finding, headline: finding.message, harm, remedy, ...(fix?.kind === 'fund' && { fix }) }
 }

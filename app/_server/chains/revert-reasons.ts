@@ -28,8 +28,8 @@ async function reasonOf(chain: Chain, { txHash, blockNumber, to, data }: Nonce):
     await chain.call({ to: `0x${to.slice(2)}`, data: `0x${data.slice(2)}` }, before)
     return cacheReason(txHash, null)
   } catch (error) {
-    const { code, message } = Fault.from(error)
-    return code === 'call_reverted' ? cacheReason(txHash, message.replace(/^A call to \S+ reverts: /, '')) : null
+    const { revertReason } = Fault.from(error).facts
+    return revertReason === undefined ? null : cacheReason(txHash, `${revertReason}.`)
   }
 }
 

@@ -3,6 +3,7 @@ import { Fault } from '@/bricks/kit'
 import { addressOf, fakeChain, fakePool, fakeToken } from '@/bricks/kit/onchain/fake-chain.fixture'
 import { withChainReads } from '@/engine/adapters/evm'
 import { problemOf } from '../http/problem'
+import { packFault, unpackFault } from '../jobs/faults'
 import type { JobHttp } from '../jobs/protocol'
 import { performProbeAddress } from './probe-address-job'
 
@@ -35,6 +36,11 @@ test('a pool is read through the job’s HTTP client', async () => {
 
 test('an empty pool is a refusal with a remedy, and no server error', async () => {
   expect(await probe(EMPTY).catch(problemOf)).toMatchObject({ status: 422, code: 'address_unsupported', remedy: expect.any(String) })
+})
+
+test('a refusal keeps its guard’s code on the way from the job process to the client', async () => {
+  const sent = JSON.stringify(await probe(EMPTY).catch(packFault))
+  expect(problemOf(unpackFault(JSON.parse(sent)))).toMatchObject({ code: 'address_unsupported', causeCode: 'pool_empty' })
 })
 
 test('a node that is down is not named by its URL', async () => {

@@ -18,6 +18,7 @@ export async function performProbeAddress(
   } catch (error) {
     // A guard’s fault, such as that of an empty pool, has no HTTP status, and is not a server bug.
     if (!(error instanceof Fault) || statuses[error.code] !== undefined) throw error
-    throw new Fault('address_unsupported', error.message, { remedy: error.remedy, retry: error.retry, cause: error })
+    const { code, message, remedy, retry } = error
+    throw new Fault('address_unsupported', message, { remedy, retry, facts: { causeCode: code }, cause: error })
   }
 }

@@ -18,6 +18,7 @@ import {
   intrinsicGas,
   isGroupCostly,
   NO_SURCHARGES,
+  OUT_OF_GAS_REASON,
   phatFeedDeployed,
   readForkRules,
   readGroup,
@@ -280,7 +281,7 @@ async function hasCode(chain: Chain, to: Hex): Promise<boolean> {
 }
 
 function describeRevert(reason: string, deliveryGas: number): string {
-  if (reason === 'out of gas') return `The call needs more than its gas limit of ${deliveryGas}.`
+  if (reason === OUT_OF_GAS_REASON) return `The call needs more than its gas limit of ${deliveryGas}.`
   return reason.startsWith('reverted') ? `The call ${reason}.` : `The call reverted: ${reason}.`
 }
 
@@ -291,8 +292,8 @@ function remedyOf(
 ): string {
   if (reason === 'OnlyWriter()' && isSecondGenerationFeed)
     return 'The feed has another writer. Its controller must move it to this deployment, which takes two days.'
-  if (reason === 'out of gas' && isFeed) return 'Ask an admin to raise “Gas multiplier”. The Chains page shows the value to set.'
-  if (reason === 'out of gas') return 'Raise the gas limit of the Contract write, or reduce the contract’s gas use.'
+  if (reason === OUT_OF_GAS_REASON && isFeed) return 'Ask an admin to raise “Gas multiplier”. The Chains page shows the value to set.'
+  if (reason === OUT_OF_GAS_REASON) return 'Raise the gas limit of the Contract write, or reduce the contract’s gas use.'
   if (deployment === null)
     return 'A contract that accepts calls only from its deployment’s forwarder reverts until the workflow is deployed. Otherwise, check the function and its arguments.'
   return 'Check the function, its arguments, and whether the contract lets the forwarder call it.'

@@ -215,7 +215,7 @@ export function problemOf(error: unknown): Problem {
     log('error', 'A request failed.', { ...requestFacts.getStore(), stack: inspect(error) })
     return INTERNAL
   }
-  const { code, message, remedy, retry } = known
+  const { code, message, remedy, retry, facts } = known
   return {
     ...(known instanceof Refusal ? known.more : {}),
     type: withBasePath(`/docs/errors#${code}`),
@@ -223,6 +223,7 @@ export function problemOf(error: unknown): Problem {
     status: statuses[code] ?? 500,
     detail: message,
     code,
+    ...(facts.causeCode !== undefined && { causeCode: facts.causeCode }),
     remedy,
     retry,
   }

@@ -4,6 +4,7 @@ import type { SentFault } from './protocol'
 /** Converts a fault to plain data for the other process. */
 export const packFault = (fault: Fault): SentFault => ({
   ...fault.toJSON(),
+  facts: fault.facts,
   ...(fault.retryAfterMs === undefined ? {} : { retryAfterMs: fault.retryAfterMs }),
 })
 

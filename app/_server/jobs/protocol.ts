@@ -1,4 +1,4 @@
-import type { FaultData, Hex, HttpReply, HttpRequest } from '@/bricks/kit'
+import type { FaultData, FaultFacts, Hex, HttpReply, HttpRequest } from '@/bricks/kit'
 import type { Engine } from '@/engine/server'
 import type { Call } from '../http/use-case'
 
@@ -37,7 +37,7 @@ export interface JobHttp {
 }
 
 /** A fault as it travels between the processes. */
-export type SentFault = FaultData & { retryAfterMs?: number }
+export type SentFault = FaultData & { retryAfterMs?: number; facts?: FaultFacts }
 
 /** A message from the web process. Each job carries the environment, because a job process is reused and the settings may change. */
 export type ToJobProcess =

@@ -14,7 +14,10 @@ interface Steps {
   settlements: readonly Pick<BundleContent['settlements'][number], 'node' | 'slot'>[]
 }
 
-/** Matches the step that a reason blames, as in `select: Nothing matches “price”.` or `bound failed: …`. */
+/**
+ * Matches the step that a reason blames, as in `select: Nothing matches “price”.` or `bound failed: …`. It parses a run’s stored reason,
+ * in the forms that earlier releases have stored too.
+ */
 const NAMED_STEP = /(?:^|\. )([\w-]+)(?: failed)?: /g
 
 /** Returns the step at which a run went wrong. It needs only what pruning keeps, and also finds failures that a replay does not repeat. */

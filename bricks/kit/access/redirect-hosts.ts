@@ -35,8 +35,8 @@ export const foreignRedirect = (from: string, to: string): Fault =>
   })
 
 /**
- * Returns the host or pattern to approve after a {@link foreignRedirect}, or undefined for any other fault. It reads the message, because
- * a recorded fault has no other details.
+ * Returns the host or pattern to approve after a {@link foreignRedirect}, or undefined for any other fault. A recorded fault has no other
+ * details, so this parses the message, which is frozen because released bricks throw it.
  */
 export function hostToApprove({ code, message }: Pick<Fault, 'code' | 'message'>, approved: readonly string[] = []): string | undefined {
   const [, host = ''] = / redirects to (\S+), which this workflow may not reach\.$/.exec(message) ?? []

@@ -32,7 +32,7 @@ export function refuseUnsafe(expression: string, root: ASTNode, moreFunctions?: 
     if (node.op === 'value' && (typeof node.args === 'number' || typeof node.args === 'bigint') && !isNumber(digitsOf(expression, node)))
       throw badFormula(expression, 'This number cannot be parsed.', node.start)
     if (node.op === 'call' && !FUNCTIONS.has(node.args[0]) && !moreFunctions?.has(node.args[0]))
-      throw badFormula(expression, `There is no function ${node.args[0]}().`, node.start)
+      throw badFormula(expression, `There is no function ${node.args[0]}().`, node.start, undefined, { unknownFunction: node.args[0] })
     if (node.op !== 'rcall') continue
     const [method, , args] = node.args
     if (MACROS.has(method)) {

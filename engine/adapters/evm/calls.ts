@@ -2,7 +2,7 @@ import { type Address, type Hex, hexToBigInt, maxUint96, numberToHex, type Publi
 import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, CallBlock, CallResult, Chain, ChainCall, SimulationResult, TriedCall } from '../../interfaces/chain'
 import { isContractSenderError } from '../../protocol/settle/contract-sender'
-import { decodeRevert } from '../../protocol/settle/revert'
+import { decodeRevert, OUT_OF_GAS_REASON } from '../../protocol/settle/revert'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import { isRevert, revertFault } from './reverts'
 import { createReviveCheck } from './revive'
@@ -129,7 +129,7 @@ export function createCaller(
     } catch (error) {
       if (gas !== undefined && !valueWei && isUnfundedSender(error)) {
         const unlimited = await simulate({ ...(to && { to }), data }, from, codes)
-        return unlimited.ok && unlimited.gas > gas ? { ok: false, reason: 'out of gas', data: '0x' } : unlimited
+        return unlimited.ok && unlimited.gas > gas ? { ok: false, reason: OUT_OF_GAS_REASON, data: '0x' } : unlimited
       }
       const refusal = readRpcError(error)
       if (!refusal || !isRevert(refusal)) throw toChainFault(settings, error)

@@ -12,8 +12,10 @@ export function isRevert({ code, message, data }: RpcErrorResponse): boolean {
 
 /** Builds the `call_reverted` Fault for a call to the contract at `to`. */
 export function revertFault(to: string, refusal: RpcErrorResponse, cause: unknown): Fault {
-  return new Fault('call_reverted', `A call to ${to} reverts: ${decodeRevert(refusal.data, refusal.message).reason}.`, {
+  const { reason } = decodeRevert(refusal.data, refusal.message)
+  return new Fault('call_reverted', `A call to ${to} reverts: ${reason}.`, {
     remedy: 'Check the contract’s address and the arguments of the call.',
+    facts: { revertReason: reason },
     cause,
   })
 }

@@ -1,21 +1,49 @@
 import { HttpRequestError, TimeoutError } from 'viem'
+import type { FaultFacts } from '../../../bricks/kit/fault'
+
+type NetworkFacts = Pick<FaultFacts, 'isTimeout' | 'httpStatus'>
+
+/** Why a request got no valid response. `phrase` is shown after the host name, such as “refuses connections”. */
+interface NetworkFailure extends NetworkFacts {
+  phrase: string
+}
 
 /** The server at an RPC URL responded, but not like a chain’s node. The message is a phrase that is shown after the host name. */
 export class NotANode extends Error {
   override readonly name = 'NotANode'
+
+  constructor(
+    phrase: string,
+    readonly facts: NetworkFacts = {},
+  ) {
+    super(phrase)
+  }
 }
 
-/** Describes why a request got no valid response, as a phrase to show after the host name, such as “refuses connections”. */
-export function describeNetworkError(error: unknown): string {
+const GATEWAY_TIMEOUT = 504
+const TIMEOUT_CODES = ['ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT']
+
+export const TIMEOUT_FAILURE: NetworkFailure = { phrase: 'timed out', isTimeout: true }
+
+/** Finds out why a request got no valid response. */
+export function readNetworkError(error: unknown): NetworkFailure {
   const causes = [...causesOf(error)]
-  return causes.findLast((cause) => cause instanceof NotANode)?.message ?? causes.map(describeCause).find(Boolean) ?? 'did not respond'
+  const notANode = causes.findLast((cause) => cause instanceof NotANode)
+  if (notANode) return { phrase: notANode.message, ...notANode.facts }
+  return causes.map(readCause).find(Boolean) ?? { phrase: 'did not respond' }
 }
 
-function describeCause(cause: Error): string | undefined {
-  if (cause instanceof TimeoutError) return 'timed out'
-  if (cause instanceof HttpRequestError && cause.status !== undefined) return `responded with HTTP status ${cause.status}`
-  if (cause instanceof SyntaxError) return 'did not respond with JSON'
-  return 'code' in cause && typeof cause.code === 'string' ? SYSTEM_ERROR_PHRASES[cause.code] : undefined
+/** Describes why a request got no valid response, as a phrase to show after the host name. */
+export const describeNetworkError = (error: unknown): string => readNetworkError(error).phrase
+
+function readCause(cause: Error): NetworkFailure | undefined {
+  const code = 'code' in cause && typeof cause.code === 'string' ? cause.code : ''
+  if (cause instanceof TimeoutError || TIMEOUT_CODES.includes(code)) return TIMEOUT_FAILURE
+  if (cause instanceof HttpRequestError && cause.status !== undefined)
+    return { phrase: `responded with HTTP status ${cause.status}`, httpStatus: cause.status, isTimeout: cause.status === GATEWAY_TIMEOUT }
+  if (cause instanceof SyntaxError) return { phrase: 'did not respond with JSON' }
+  const phrase = SYSTEM_ERROR_PHRASES[code]
+  return phrase === undefined ? undefined : { phrase }
 }
 
 const SYSTEM_ERROR_PHRASES: Readonly<Record<string, string>> = {
@@ -24,8 +52,6 @@ const SYSTEM_ERROR_PHRASES: Readonly<Record<string, string>> = {
   UND_ERR_SOCKET: 'closed the connection',
   ENOTFOUND: 'has no DNS record',
   EAI_AGAIN: 'cannot be resolved right now',
-  ETIMEDOUT: 'timed out',
-  UND_ERR_CONNECT_TIMEOUT: 'timed out',
   EHOSTUNREACH: 'cannot be reached from here',
   ENETUNREACH: 'cannot be reached from here',
   PROXY_FAILED: 'cannot be reached through the outgoing proxy',

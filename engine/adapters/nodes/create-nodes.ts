@@ -147,7 +147,10 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 
 const limitsOf = ({ bundleText }: MemberTask) => bundleSchema.pick({ limits: true }).loose().parse(JSON.parse(bundleText)).limits
 
-/** A node whose version predates a method reports only that it cannot parse the task. */
+/**
+ * A node whose version predates a method reports only that it cannot parse the task. Only a node of an earlier release can lack a method,
+ * so the text that is parsed here is what such a release sends, whatever the wording is today.
+ */
 const explainUnknownMethod =
   (ability: string) =>
   (error: unknown): never => {

@@ -45,6 +45,7 @@ const CAUSES_BY_CODE: Readonly<Record<string, string>> = {
 }
 
 function causeOf({ code, message }: Fault): string {
+  // This parses another program’s error: the message quotes that of Node.js.
   const [systemError = ''] = (code === 'http_unreachable' && /\bE[A-Z_]{4,}\b/.exec(message)) || []
   return CAUSES_BY_SYSTEM_ERROR[systemError] ?? CAUSES_BY_CODE[code] ?? `Request failed (${code})`
 }

@@ -1,6 +1,5 @@
 import { loadWholeCatalogue } from '../../host/start/load-catalogue'
 import { ApiError, type Client } from '../../sdk/client'
-import { hostOfWarning } from '../../workflow/compile/checks/check-hosts'
 import { compile } from '../../workflow/compile/compile'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { GRAPH_FORMAT, type Graph } from '../../workflow/graph/graph'
@@ -23,8 +22,8 @@ export async function withRemoteHostWarnings<Other extends { code: string }>(
   try {
     if (warnings.length > 0 && operators) warnings = warningsWith(await hostsAllowedByAll(client, operators))
     else if (warnings.length > 0) {
-      const allowed = await hostsAllowedByInstallation(client, [...new Set(warnings.map(hostOfWarning))])
-      warnings = warnings.filter((warning) => !allowed.includes(hostOfWarning(warning)))
+      const allowed = await hostsAllowedByInstallation(client, [...new Set(warnings.flatMap(({ host }) => host ?? []))])
+      warnings = warnings.filter(({ host = '' }) => !allowed.includes(host))
     }
   } catch (error) {
     if (!(error instanceof ApiError)) throw error

@@ -4,7 +4,10 @@ import { brickLabel } from '../../workflow/graph/brick-label'
 import { expandGraph, instanceName, instancesAround } from '../../workflow/graph/custom/expand'
 import { type Graph, graphSchema } from '../../workflow/graph/graph'
 
-/** A reason names a brick by its id at the start of a sentence. Quoted text is matched too, so that it is skipped. */
+/**
+ * A reason names a brick by its id at the start of a sentence. Quoted text is matched too, so that it is skipped. This pattern and the next
+ * parse a run’s stored reason. Earlier releases have stored the ids in these forms and in no field, so the forms must stay.
+ */
 export const BRICK_ID = /“[^”]*”|(?<=^|\. )([^\s:]+): /g
 /** A reason quotes the id of a message or upload that has failed, or that is being retried. */
 const QUOTED_EFFECT_ID = /(?<=Retrying |waits for )“([\w-]+)”|“([\w-]+)”(?= failed: )/g

@@ -2,8 +2,8 @@ const HIDDEN = '[hidden]'
 const HOST = String.raw`(?:\[[\da-f:.]+\]|[\w-]+(?:\.[\w-]+)*)(?::\d+)?`
 
 /**
- * The phrases in which chain faults name a node or the remote signer. They also match the hosts of nodes that have been removed since, and
- * the wording of earlier releases, because stored reasons outlive both.
+ * The phrases in which chain faults name a node or the remote signer. They parse stored text, including that of earlier releases, which has
+ * no field for a host and outlives the node’s removal. So a phrase is never removed, and a new message names a host only in one of them.
  */
 const PHRASES = [
   `(?<=cannot be reached at )${HOST}(?:, ${HOST})*(?=: )`,

@@ -20,6 +20,9 @@ export interface Revert {
 export const OUT_OF_GAS =
   /out ?of ?gas|gas required exceeds|not enough gas supplied|StorageDepositLimitExhausted|Invalid call: Payment|more than the allowed weight/i
 
+/** The reason of a call that ran out of gas. An estimate has no `kind`, so its reason is compared with this. */
+export const OUT_OF_GAS_REASON = 'out of gas'
+
 export const MAX_REASON_LENGTH = 300
 const MAX_DATA_BYTES = 1_024
 
@@ -88,7 +91,7 @@ type Decoded = Pick<Revert, 'kind' | 'reason'>
 const EMPTY: Decoded = { kind: 'empty', reason: 'reverted without a reason' }
 
 function readMessage(message: string): Decoded {
-  if (OUT_OF_GAS.test(message)) return { kind: 'out_of_gas', reason: 'out of gas' }
+  if (OUT_OF_GAS.test(message)) return { kind: 'out_of_gas', reason: OUT_OF_GAS_REASON }
   // Solidity before 0.8 compiles a failed `assert` or a division by zero to this opcode.
   if (/invalid ?(fe)?opcode|InvalidInstruction/i.test(message)) return { kind: 'panic', reason: 'invalid opcode' }
   // Some providers drop the data and keep the reason string in the message.

@@ -8,7 +8,7 @@ import type { SlotReport } from '../../protocol/attest/attestation'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import { isChainTimeout } from '../../protocol/settle/chain-timeout'
 import { forwarderAddress } from '../../protocol/settle/encode'
-import { decodeRevert } from '../../protocol/settle/revert'
+import { decodeRevert, OUT_OF_GAS_REASON } from '../../protocol/settle/revert'
 import type { RuntimeDeps } from '../deps'
 import type { PreparedRun } from '../runs/load'
 import { answerProtocolOf } from './check-answer'
@@ -26,7 +26,7 @@ type ReceiverFault = 'burns' | 'hangs' | 'reverts'
 /** Whether a report’s receiver may be why its estimate failed with `reason`. Our own feeds and groups have no unbounded work. */
 export async function mayBeExhausted(chain: Chain, { run }: PreparedRun, report: SlotReport, reason: string | undefined): Promise<boolean> {
   const isFeed = report.feeds || run.prepared.targets[report.node]?.[report.targetIndex]?.feed
-  return (reason === 'out of gas' || reason === TIMED_OUT) && !isFeed && chain.isRevive()
+  return (reason === OUT_OF_GAS_REASON || reason === TIMED_OUT) && !isFeed && chain.isRevive()
 }
 
 /**

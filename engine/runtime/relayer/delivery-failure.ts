@@ -10,6 +10,7 @@ import { explainFeedWriter } from '../../protocol/settle/explain-feed-writer'
 import { explainRevert } from '../../protocol/settle/explain-revert'
 import { MAX_TRANSACTION_GAS } from '../../protocol/settle/gas'
 import type { Revert } from '../../protocol/settle/revert'
+import { OUT_OF_GAS_REASON } from '../../protocol/settle/revert'
 import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import { explainBatchRevert } from '../../protocol/settle/safe-batch/explain'
 import { ownEntryOf } from '../../workflow/graph/of-node'
@@ -25,7 +26,7 @@ import { type Delivery, simulateDelivery } from './simulate-delivery'
 const UNKNOWN: Revert = { kind: 'unknown', reason: 'reverted for an unknown reason', data: '0x' }
 const MOVABLE_FEED_GAS = MAX_TRANSACTION_GAS / 2
 const RESEND_WITH_MORE_GAS = 'To complete this run’s call with more gas, choose Send again on the run’s page.'
-const OUT_OF_GAS: Revert = { kind: 'out_of_gas', reason: 'out of gas', data: '0x' }
+const OUT_OF_GAS: Revert = { kind: 'out_of_gas', reason: OUT_OF_GAS_REASON, data: '0x' }
 
 /**
  * Describes a delivery that is known to fail. The forwarder copies no return data, so the reason comes from simulating the receiver’s call

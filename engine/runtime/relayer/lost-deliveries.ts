@@ -2,16 +2,16 @@
 // account in its past states.
 
 import type { Hex } from 'viem'
-import { Fault } from '../../../bricks/kit'
 import type { Chain, RestoreGap, RunRecord, SignedDelivery } from '../../interfaces'
 import { deliverableUntilMs } from '../../protocol/delivery/deliverable-until'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
+import { isChainRateLimit } from '../../protocol/settle/chain-rate-limit'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { listPastMarks } from '../runs/history/past-marks'
 import type { LoadedVersion } from '../runs/load'
 import { RESTORE_SKEW_MS } from './restore-skew'
-import { RATE_LIMITED, searchDeliveries } from './search-deliveries'
+import { searchDeliveries } from './search-deliveries'
 
 type Target = Pick<SignedDelivery, 'chain' | 'anchor' | 'receiver'>
 
@@ -60,7 +60,7 @@ async function listEvents({ clock }: RuntimeDeps, chain: Chain, query: Query) {
   if (known && (known.isFinal || atMs < known.atMs + SEARCH_AGAIN_MS)) return known.events
   const final = await chain.final()
   const events = await searchDeliveries(chain, query).catch(async (error: unknown) => {
-    if (RATE_LIMITED.test(Fault.from(error).message)) throw error
+    if (isChainRateLimit(error)) throw error
     // A node that works, but fails every search for events, must not stop a feed.
     return chain.head().then(() => null)
   })

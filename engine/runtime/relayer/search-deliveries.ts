@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { blocksIn } from '../../../bricks/kit/chains/block-span'
 import type { Chain } from '../../interfaces'
 import { isPrunedHistoryError } from '../../protocol/chain-watch/pruned-history'
+import { isChainRateLimit } from '../../protocol/settle/chain-rate-limit'
 import { DELIVERY_SELECTORS, type DeliveryEvent, readDeliveryEvent } from '../../protocol/settle/delivery-event'
 import { markProgress } from '../async/stuck-loops'
 
@@ -15,7 +16,6 @@ export const RANGE_DIVISOR = 5n
  */
 const SEARCHED_HISTORY = { ms: 48 * 3_600_000, minBlocks: 200_000 }
 const PUBLIC_RANGE = 400
-export const RATE_LIMITED = /rate.?limit|too many requests|\b429\b/i
 
 interface DeliveryFilter {
   anchor: Hex
@@ -61,7 +61,7 @@ export async function listDeliveries(
     } catch (error) {
       const { code, message } = Fault.from(error)
       if (isPrunedHistoryError({ message })) return null
-      if (RATE_LIMITED.test(message)) throw error
+      if (isChainRateLimit(error)) throw error
       // Nodes word a range limit in many ways, and some send only an HTTP status.
       range = (to - from + 1n) / RANGE_DIVISOR
       if (range > 0n && (last - from) / range < maxRequests) continue

@@ -3,6 +3,7 @@ import type { CallBlock, Chain } from '../../interfaces'
 import { MAX_TRANSACTION_GAS } from '../../protocol/settle/gas'
 import { intrinsicGas } from '../../protocol/settle/payload/intrinsic-gas'
 import type { Revert } from '../../protocol/settle/revert'
+import { OUT_OF_GAS_REASON } from '../../protocol/settle/revert'
 
 /** The call that a deployment’s forwarder makes to a receiver. */
 export interface Delivery {
@@ -42,7 +43,7 @@ export async function simulateDelivery(
   // The first call is repeated, because a new block may be why the second one succeeded.
   if ((await callWith(deliveryGas)).ok) return { ok: true }
   const gasNeeded = await bisectGas(deliveryGas, ampleGas, async (gas) => (await callWith(gas)).ok).catch(() => undefined)
-  return { ok: false, revert: { kind: 'out_of_gas', reason: 'out of gas', data: result.revert.data, gasNeeded } }
+  return { ok: false, revert: { kind: 'out_of_gas', reason: OUT_OF_GAS_REASON, data: result.revert.data, gasNeeded } }
 }
 
 /** Finds the least gas that suffices. `eth_estimateGas` is no substitute: on rollups it includes the L1 data cost. */

@@ -101,6 +101,7 @@ export const diagnosticSchema = z.object({
     .object({ node, port: z.string().exactOptional(), path: z.string().exactOptional() })
     .exactOptional()
     .meta({ description: 'Set if `node` is a custom brick: the affected brick inside it, by its id in the bundle.' }),
+  host: z.string().exactOptional().meta({ description: 'For `inner_host`: the private host, with its port unless that is the default.' }),
   message: z.string(),
   fix: fixSchema.exactOptional(),
   choices: z

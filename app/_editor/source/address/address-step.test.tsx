@@ -43,9 +43,9 @@ test.each([
 })
 
 test.each([
-  ['Check the feed’s heartbeat. If it is longer, raise “Max age”.', true],
-  ['Check the chain and the address.', false],
-])('a refusal that says “%s” asks for a max age: %s', (remedy, isAsked) => {
-  const html = renderToStaticMarkup(<AddressStep state={{ problem: { remedy }, answers: { call: '' } }} target={{}} />)
+  ['feed_stale', true],
+  ['pool_empty', false],
+])('a refusal with the cause %s asks for a max age: %s', (causeCode, isAsked) => {
+  const html = renderToStaticMarkup(<AddressStep state={{ problem: { causeCode }, answers: { call: '' } }} target={{}} />)
   expect(html.includes(`placeholder="${texts.maxAge.example}"`)).toBe(isAsked)
 })

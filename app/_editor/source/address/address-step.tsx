@@ -34,8 +34,7 @@ export function AddressStep({ state, target, onAdd, onClose }: Props) {
   ) : (
     mayHaveRate && <LinkButton onClick={() => setAsksRate(true)}>{texts.rate.open}</LinkButton>
   )
-  // The API gives every refusal one code, so only the remedy shows that a feed was too old.
-  const asksMaxAge = problem?.remedy?.includes(`“${texts.maxAge.label}”`) === true
+  const asksMaxAge = problem?.causeCode === 'feed_stale'
   const failure = problem ?? state.chainsProblem
   return (
     <>

@@ -82,7 +82,7 @@ function rowsOf(source: Source, { value, rows }: Confirmed): { row: Row; path: s
   }
 }
 
-/** Marks the fields that a run reads, and that the fault’s message names. */
+/** Marks the fields that a run reads, and that the fault names. This parses the frozen messages of the released readers. */
 function markPlaces(source: Source, confirmed: Confirmed, message: string, changes: Changes): void {
   const rows = rowsOf(source, confirmed).map(({ row }) => row)
   for (const path of pathsOf(confirmed))

@@ -5,6 +5,7 @@ import { Field } from '@/app/_ui/controls/field'
 import { Segmented } from '@/app/_ui/controls/segmented'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { cx } from '@/app/_ui/cx'
+import type { FaultData } from '@/bricks/kit'
 import { namesSecret, secretReference } from '@/bricks/kit'
 import { ChainField } from '../address/chain-field'
 import { addressTexts } from '../address/texts'
@@ -17,8 +18,13 @@ const texts = sourceTexts.request
 const KEY_AUTHS = ['bearer', 'header', 'query'] as const
 const OAUTH_OPTIONS = ['scope', 'tokenFields', 'clientAuth'] as const
 const CONNECTION_OPTIONS = ['clientCertificate', 'clientKey', 'redirectHosts'] as const
-/** Matches a fault that names a field under “More settings”. */
-const NAMES_OPTION = /“(?:Scope|Client certificate)”/
+
+/** Whether a field under “More settings” may resolve a fault. */
+function pointsToOption({ code, message }: FaultData): boolean {
+  // A server that refuses a certificate may just close the connection. Only the frozen message of released bricks tells that apart.
+  if (code === 'http_unreachable') return message.includes('“Client certificate”')
+  return code === 'oauth_refused' || code === 'http_client_certificate'
+}
 
 /** The URL and the authentication of a source, or, with `address`, a contract’s address and its chain. Enter sends the request. */
 export function RequestForm({ state, address }: { state: SourceRequestState; address?: AddressState | undefined }) {
@@ -30,8 +36,7 @@ export function RequestForm({ state, address }: { state: SourceRequestState; add
   const signsIn = !contract && (auth === 'oauth2' || auth === 'hmac')
   const urlError = contract ? contract.error : address && errors?.url === texts.badUrl ? addressTexts.badInput : errors?.url
   const options = [...(auth === 'oauth2' ? OAUTH_OPTIONS : []), ...CONNECTION_OPTIONS]
-  const needsOptions =
-    options.some((name) => errors?.[name]) || (fetched?.ok === false && NAMES_OPTION.test(fetched.fault.message + fetched.fault.remedy))
+  const needsOptions = options.some((name) => errors?.[name]) || (fetched?.ok === false && pointsToOption(fetched.fault))
   const showsOptions = hasAccess && (isExpanded || needsOptions)
   const auths = hasAccess ? ([...KEY_AUTHS, 'oauth2', 'hmac'] as const) : KEY_AUTHS
   const inUse = stored.filter(({ name }) => Object.values(fields).some((text) => text.includes(secretReference(name))))

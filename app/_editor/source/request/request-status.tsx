@@ -77,7 +77,10 @@ export function RequestFailure({
   )
 }
 
-/** Returns the hosts of a request that the SSRF guard’s message names. It may also have refused the token URL or a redirect’s target. */
+/**
+ * Returns the hosts of a request that the SSRF guard’s message names. It may also have refused the token URL or a redirect’s target. The
+ * message can be parsed, because released bricks fail with it, which freezes it.
+ */
 function refusedHosts({ url, tokenUrl, redirectHosts }: SourceRequest, message: string): string {
   const urls = [url, tokenUrl, ...parseRedirectHosts(String(redirectHosts ?? '')).map((host) => `https://${host}`)].map(String)
   const named = urls.filter((one) => URL.canParse(one) && message.startsWith(new URL(one).hostname.replace(/^\[|\]$/g, '')))

@@ -107,7 +107,10 @@ export function OtherOptions({ remedy }: { remedy: string }) {
   )
 }
 
-/** Matches the call of the module’s `markDone`, together with the words of its sentence that precede it. */
+/**
+ * Matches the call of the module’s `markDone`, together with the words of its sentence that precede it. It parses stored remedies, also
+ * those of earlier releases, and depends only on the released contract’s function, so the sentence may be reworded.
+ */
 const MARK_DONE_SENTENCE = /(?<=^|\. )[^.]*markDone\(0x/
 
 /** An item’s remedy. It is folded from the sentence on that has a contract call, which few owners need. */

@@ -2,7 +2,7 @@ import { BaseError, createPublicClient, custom, type Hex, http, type PublicClien
 import { Fault } from '../../../../bricks/kit/fault'
 import type { ChainSettings } from '../../../interfaces/chain'
 import type { RpcFetch } from '../../json-rpc/failover'
-import { describeNetworkError, NotANode } from '../../json-rpc/network-errors'
+import { NotANode, readNetworkError, TIMEOUT_FAILURE } from '../../json-rpc/network-errors'
 import { isRateLimitError } from '../../json-rpc/node-limits'
 import { hostOf, redactApiKeys } from '../../json-rpc/node-urls'
 import { chainNumber } from '../chain-number'
@@ -110,10 +110,13 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
       cause: error,
     })
   const tried = rpcUrls.map(hostOf)
-  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${refusal ? 'timed out' : redactApiKeys(describeNetworkError(error), rpcUrls)}`
+  const { phrase, ...facts } = refusal ? TIMEOUT_FAILURE : readNetworkError(error)
+  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${redactApiKeys(phrase, rpcUrls)}`
+  // The hosts must stay in this phrase, by which `hideNodeHosts` finds them once the message is stored.
   return new Fault('chain_unreachable', `${name} cannot be reached at ${tried.join(', ')}: ${why}.`, {
     remedy: 'Check that the chain runs and that its RPC URL is right, or add another URL.',
     retry: true,
+    facts,
     cause: error,
   })
 }

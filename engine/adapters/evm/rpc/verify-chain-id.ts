@@ -10,8 +10,12 @@ export async function chainIdAt(url: string, { fetch = globalThis.fetch, signal 
   const response = parse(text)
   if (typeof response?.result === 'string' && /^0x[0-9a-f]+$/i.test(response.result)) return Number(response.result)
   const refusal = response?.error?.message
-  if (typeof refusal === 'string') throw new NotANode(`does not return its chain id: ${refusal.slice(0, 200)}`)
-  if (!reply.ok) throw new NotANode(`responded with HTTP status ${reply.status}, not as an RPC node`)
+  if (typeof refusal === 'string') {
+    const quoted = refusal.slice(0, 200)
+    // The text is the node’s own error.
+    throw new NotANode(`does not return its chain id: ${quoted}`, { isTimeout: /(?:timed out|HTTP status 504)$/.test(quoted) })
+  }
+  if (!reply.ok) throw new NotANode(`responded with HTTP status ${reply.status}, not as an RPC node`, { httpStatus: reply.status })
   if (text.trim() === '') throw new NotANode('responded with an empty body, not as an RPC node')
   throw new NotANode(`responded with ${/^\s*</.test(text) ? 'a web page' : 'something else'}, not as an RPC node`)
 }

@@ -11,7 +11,7 @@ import { isRedirectStatus, NO_REDIRECT } from '../../../adapters/json-rpc/post-t
 import type { BlockTag, LaggingNode } from '../../../protocol/health/nodes-behind'
 import { ssrfExemptionFor } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
-import { createBehindRule, FINAL_TOO_EARLY, isLocalChain, type JudgedNode } from './behind/behind-rule'
+import { createBehindRule, FINAL_TOO_EARLY, isLocalChain, type JudgedNode, lacksUsedBlock } from './behind/behind-rule'
 import { type JudgedChain, tagOfRequest } from './behind/node-blocks'
 import { readResult } from './behind/node-results'
 import { createNodeHealth, type NodeHealth } from './node-health'
@@ -161,7 +161,7 @@ export function createNodeFetch(allow: readonly string[], options: NodeFetchOpti
       const isTimeout = error instanceof Error && /^(?:Timeout|Abort)Error$/.test(error.name)
       const fault: NodeFault = isTimeout ? { problem: 'timed out', kind: 'slow' } : { problem: 'did not respond' }
       const isShortTimeout = isTimeout && nowMs() - startMs < MIN_TIMEOUT_MS
-      if (!isShortTimeout) health.fail(fault, () => Promise.reject(isTimeout ? new NotANode('timed out') : error))
+      if (!isShortTimeout) health.fail(fault, () => Promise.reject(isTimeout ? new NotANode('timed out', { isTimeout }) : error))
       throw error
     }
   }
@@ -236,7 +236,7 @@ export function createNodeFetch(allow: readonly string[], options: NodeFetchOpti
 
 const problemOf = (verdict: string): string => (verdict === FINAL_TOO_EARLY ? verdict : 'is behind')
 /** The backends of a healthy provider differ by a block or two, so one of them is often below a block that was already used. */
-const kindOf = (verdict: string): NodeFault['kind'] => (verdict.endsWith('already used') ? 'minor' : undefined)
+const kindOf = (verdict: string): NodeFault['kind'] => (lacksUsedBlock(verdict) ? 'minor' : undefined)
 
 const problemOfStatus = ({ status }: { status: number }): string | undefined =>
   isRedirectStatus(status) || isClientRejectedStatus(status) || status >= 500 ? `responded with HTTP status ${status}` : undefined

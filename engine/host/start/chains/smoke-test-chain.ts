@@ -4,6 +4,7 @@ import { oracleAnchorAbi, phatFeedAbi } from '../../../contracts/abi.gen'
 import type { Chain, ChainCall, Receipt, Signer } from '../../../interfaces'
 import { encodeFeedWrite } from '../../../protocol/settle/encode'
 import { DELIVERY_MULTIPLIERS, FEED_DELIVERY_GAS, gasLimitFor } from '../../../protocol/settle/gas'
+import { OUT_OF_GAS_REASON } from '../../../protocol/settle/revert'
 import { measureDeliveryMultiplier } from '../../../runtime/relayer/measure-feed-write'
 import { sendSetupTransaction, smokeTestFault } from './send-setup-transaction'
 import type { SetupProgress } from './setup-progress'
@@ -77,7 +78,7 @@ export async function smokeTestChain(
 async function simulateSettlement(chain: Chain, call: ChainCall): Promise<ChainCall | null> {
   const estimate = await chain.simulate(call)
   // A delivery limit that no transaction on this chain can provide.
-  if (!estimate.ok && /^UnderGassed|^out of gas/.test(estimate.reason)) return null
+  if (!estimate.ok && ['UnderGassed', OUT_OF_GAS_REASON].some((start) => estimate.reason.startsWith(start))) return null
   if (!estimate.ok) throw smokeTestFault(`The test report would revert on ${chain.settings.name}: ${estimate.reason}.`)
   const limited = { ...call, gas: gasLimitFor(estimate.gas, chain.settings.gas.estimateMultiplier) }
   const data = await chain.call(limited)

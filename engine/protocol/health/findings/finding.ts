@@ -17,6 +17,8 @@ export const problemSchema = z.object({
   cause: z.enum(CAUSE_NAMES),
   /** For `open_items`: the code that its items share. */
   itemCause: z.string().optional(),
+  /** For `open_items`: the number of the run whose item `detail` quotes. */
+  quotedRun: z.int().optional(),
   /** The key of its alert. If a release changed it, the upgrade would announce a recovery and a new alert. */
   subject: z.string(),
   /** One sentence. It is the only public text, so it never names a source or quotes a response, a contract or a node. */

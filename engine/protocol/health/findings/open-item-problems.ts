@@ -38,6 +38,7 @@ export function openItemProblems(facts: HealthFacts): Problem[] {
       harm: why?.headline,
       fix: why?.fix,
       message: itemCause === MESSAGES_LOST ? withLostMessages(headline, repeatFromMs) : headline,
+      quotedRun: first?.runNumber,
       detail: first && `Run ${first.runNumber}: ${asSentence(first.reason)}`,
     }
   })

@@ -2,7 +2,7 @@ import { decodeErrorResult, type Hex } from 'viem'
 import { formatCount } from '../../../../bricks/kit'
 import { requestsAbi } from '../../../contracts/abi.gen'
 import { GAS_HEADROOM } from '../gas'
-import { decodeRevert, type Revert } from '../revert'
+import { decodeRevert, OUT_OF_GAS_REASON, type Revert } from '../revert'
 
 /** What the explanation of a failed answer needs to know about it. */
 export interface AnswerContext {
@@ -56,7 +56,7 @@ export function explainCallbackRevert(revert: Revert): Explanation {
       code: 'callback_out_of_gas',
       message: 'The consumer’s callback uses up all the gas that it is given. The request remains open.',
       remedy: 'Check the callback for an unbounded loop, and fix the consumer’s state.',
-      revert: { ...revert, reason: 'out of gas' },
+      revert: { ...revert, reason: OUT_OF_GAS_REASON },
     }
   const why = revert.kind === 'empty' ? ' without a reason' : `: ${revert.kind === 'error' ? `“${revert.reason}”` : revert.reason}`
   return {

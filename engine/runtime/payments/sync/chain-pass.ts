@@ -1,9 +1,9 @@
-import { Fault } from '../../../../bricks/kit'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import type { BlockRef, Chain } from '../../../interfaces'
 import type { PaymentJob } from '../../../protocol/payments/payment'
+import { isChainRateLimit } from '../../../protocol/settle/chain-rate-limit'
 import { markProgress } from '../../async/stuck-loops'
-import { FIRST_RANGE, RANGE_DIVISOR, RATE_LIMITED } from '../../relayer/search-deliveries'
+import { FIRST_RANGE, RANGE_DIVISOR } from '../../relayer/search-deliveries'
 import { topicsOf } from './module-events'
 
 /** A pass starts no further work after about this many requests, which public RPC nodes allow in the time between two passes. */
@@ -55,7 +55,7 @@ export async function readPage(pass: ChainPass, jobs: readonly PaymentJob[], fir
       else pass.range = from > first ? min(range * RANGE_DIVISOR, pass.maxRange) : range
       return { from: cut ?? from, logs: logs.filter(({ block }) => block >= (cut ?? from)) }
     } catch (error) {
-      if (RATE_LIMITED.test(Fault.from(error).message)) throw error
+      if (isChainRateLimit(error)) throw error
       // Nodes word a range limit and pruned history in many ways, and some send only an HTTP status.
       if (from === last) return null
       range = (last - from) / RANGE_DIVISOR + 1n

@@ -5,6 +5,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import { blocksIn } from '../../../../bricks/kit/chains/block-span'
 import type { Chain } from '../../../interfaces'
+import { isChainRateLimit } from '../../../protocol/settle/chain-rate-limit'
 import { DELIVERY_SELECTORS, readDeliveryEvent } from '../../../protocol/settle/delivery-event'
 import { workOf } from '../../../protocol/settle/payload/work'
 import { readDeliveryCalldata } from './delivered-call'
@@ -34,7 +35,6 @@ const SECOND_RANGE = FIRST_RANGE / RANGE_FACTOR
 const SEARCHED_HISTORY = { ms: 26 * 3_600_000, minBlocks: 20_000 }
 /** The search for an old report starts this long after its expiry, instead of at the head. */
 const EXPIRY_MARGIN_MS = 3_600_000
-const TRANSIENT_REFUSAL = /rate.?limit|too many requests|\b429\b/i
 
 /** Implements `TargetReader.compareCall` for EVM chains. */
 export async function compareEvmCall(chain: HistoryReader, call: SignedCall, lostUntilMs = 0): Promise<CallComparison> {
@@ -82,11 +82,11 @@ async function searchBackwards(chain: HistoryReader, { anchor, report }: SignedC
       to = from - 1n
       range *= growth
     } catch (error) {
-      const { code, message } = Fault.from(error)
+      const { code } = Fault.from(error)
       range = (to - from + 1n) / RANGE_FACTOR
       growth = 1n
       // Some nodes reject a range with only an HTTP status, so an outage shows in the smallest range.
-      if (TRANSIENT_REFUSAL.test(message) || (range === 0n && code !== 'chain_refused')) throw error
+      if (isChainRateLimit(error) || (range === 0n && code !== 'chain_refused')) throw error
     }
   }
   return undefined

@@ -12,7 +12,7 @@ const found = (origin: string, allowedHosts: string[] = []) =>
 it.each(['http://localhost:3000', 'http://127.1:3000', 'http://[::1]:3000', 'http://192.168.0.4', 'https://api.localhost'])(
   'warns that no worker reaches %s, and still compiles it',
   (origin) => {
-    expect(found(origin)).toMatchObject([{ severity: 'warning', node: 'fetch', path: 'url' }])
+    expect(found(origin)).toMatchObject([{ severity: 'warning', node: 'fetch', path: 'url', host: new URL(origin).host }])
     expect(compile(feedGraph(origin), catalogueOf(bricks)).ok).toBe(true)
   },
 )

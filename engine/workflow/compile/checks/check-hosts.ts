@@ -37,13 +37,11 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
           code: 'inner_host',
           node: node.id,
           ...(path === undefined ? {} : { path }),
+          host,
           message: `${host} is a private address. Use a public URL, or ask an admin (for nodes, their operators) to add it to PHAT_ALLOW_HOSTS.`,
         }
       })
   })
-
-/** Returns the host that an `inner_host` warning is about. */
-export const hostOfWarning = ({ message }: Diagnostic): string => message.slice(0, message.indexOf(' '))
 
 /** Whether a private host is allowed. A host without a port is allowed if port 80 or 443 is. */
 export function isHostAllowed(host: string, allowedHosts: readonly string[]): boolean {

@@ -15,6 +15,8 @@ const REUSE_MS = 15_000
 const COMPARISON = { head: { ageMs: 4_000, leadMs: 3_000, reuseMs: 4_000 }, final: { ageMs: 60_000, leadMs: MARGIN_MS, reuseMs: REUSE_MS } }
 /** The verdict on a node whose final block is much younger than its chain allows. */
 export const FINAL_TOO_EARLY = 'calls blocks final too early'
+/** The end of each verdict on a node that lacks a block which has been used. */
+const WAS_USED = 'was already used'
 /** How long a request waits to hear about a node’s blocks, unless it depends on them. */
 const PROBE_TIMEOUT_MS = 2_000
 const LOCAL_CHAINS = ['eip155:31337', LOCAL_SUBSTRATE_CHAIN]
@@ -41,9 +43,11 @@ interface RuleOptions<Node> {
 /** Whether a chain is an installation’s own development chain, which is reset, restored and moved in time at will. */
 export const isLocalChain = ({ id, local }: JudgedChain): boolean => local ?? LOCAL_CHAINS.includes(id)
 
+export const lacksUsedBlock = (verdict: string): boolean => verdict.endsWith(WAS_USED)
+
 /** After a crash, Geth has no final block until its consensus client names one. Without a mark, the chain may simply lack the tag. */
 const judgeMissing = (tag: BlockTag, used: BlockMark | undefined): Verdict | undefined =>
-  used && `it has no ${tag} block, although block ${used.number} was already used`
+  used && `it has no ${tag} block, although block ${used.number} ${WAS_USED}`
 
 /**
  * Creates the rule for a node that answers normally, but with an old block. It is behind at a tag if its block is older than one that has
@@ -154,7 +158,7 @@ export function createBehindRule<Node extends JudgedNode>({ dataDir, monotonicMs
       const head = await readHead()
       // Only a chain that was reset or restored has a later block that is not higher.
       const wasReset = head && head.timeMs > used.timeMs && head.number <= used.number
-      if (!wasReset) return `${its} is older than block ${used.number}, which was already used`
+      if (!wasReset) return `${its} is older than block ${used.number}, which ${WAS_USED}`
     }
     const ageMs = wallMs() - block.timeMs
     const needsHead = ageMs > MARGIN_MS
