@@ -1,16 +1,22 @@
 import { compact } from '@polkadot-api/substrate-bindings'
-import { bytesToHex, concatHex, numberToHex } from 'viem'
-import { expect, test, vi } from 'vitest'
+import { bytesToHex, concatHex, numberToHex, zeroHash } from 'viem'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
 import { assetHub as metadata } from '../../../../bricks/kit/substrate/asset-hub.fixture'
 import { substrateCallConfig } from '../../../../bricks/substrate-call/config'
 import { encodePayload } from '../../../../bricks/substrate-call/encode'
+import { connect } from '../../../adapters/prisma/connect'
+import { createStore } from '../../../adapters/prisma/store'
+import { createTestDatabase } from '../../../adapters/prisma/test-database'
+import { sampleAct } from '../../../protocol/deploy/sample-act.fixture'
 import { encodeMark } from '../../../protocol/polkadot/feed-value'
 import { callOfIntent } from '../../../protocol/polkadot/intent-call'
 import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import { substrateDestination } from '../../destinations/substrate'
+import { payoutBundle } from '../../member/task.fixture'
 import { recordMarkedRun } from '../../substrate/settlements'
-import * as load from '../load'
+import { newRun } from '../new-run'
+import { confirmDelivery } from '../results/confirm-delivery'
 import { compareMarkedCall } from './compare-marked-call'
 
 const FINAL = 10_000
@@ -45,6 +51,31 @@ function chainOf(payloads, { runs = [50, 700, 701, 702, 3_000], oldest = 0, coll
 }
 const pruned = { runs: [701], oldest: FINAL - 256 }
 
+const database = await createTestDatabase()
+const [client, store] = [await connect(database.url), createStore(database.url, { connections: 1 })]
+afterAll(() => Promise.all([client.end(), store.close()]).then(database.drop))
+
+const { run } = report
+
+beforeAll(async () => {
+  const id = report.deployment
+  await client.query(`
+    insert into owner (key, balance_pha, created_ms) values ('0x01', 0, 0);
+    insert into owner_act (owner_key, nonce, action, act, message, signature, created_ms) values ('0x01', 0, 'deploy', '{}', '', '', 0);
+    insert into deployment (id, owner_key, nonce, name, status, stake_pha, version, created_ms, updated_ms)
+      values ('${id}', '0x01', 0, '', 'running', 1, 1, 0, 0)`)
+  await client.query('insert into bundle (cid, text, created_ms) values ($1, $2, 0)', [payoutBundle.id, payoutBundle.text])
+  await client.query('insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ($1, 1, $2, $3, 0)', [
+    id,
+    payoutBundle.id,
+    { act: sampleAct(), signature: `0x${'11'.repeat(64)}` },
+  ])
+  await store.recordRun({ ...newRun({ deployment: id, version: 1, triggerKey: 'interval:1', input: {}, dueMs: 1, atMs: 1 }), run })
+  const committee = { n: 1, f: 0, q: 1, epoch: 0, members: [] }
+  const prepared = { committee, randomness: zeroHash, epochBlock: '0', targets: {}, stateVersion: 0, note: '' }
+  await store.advance({ run, from: ['due'], to: 'settling', prepared, atMs: 1 })
+})
+
 test.each([
   ['this call at an earlier time', chainOf([OURS]), repeated, 'same'],
   ['this call without a collection', chainOf([OURS], { collection: NO_COLLECTION }), repeated, 'same'],
@@ -56,15 +87,31 @@ test.each([
 ])('a mark with %s settles the call only if it is the same', async (_, chain, signed, verdict) => {
   expect(await compareMarkedCall(chain, signed)).toMatchObject({ verdict })
 
-  vi.spyOn(load, 'loadRun').mockResolvedValue({ run: { prepared: {} }, terms: {} })
-  const advance = vi.fn(async () => true)
-  const deps = { store: { advance }, clock: { nowMs: () => 0 }, chains: new Map(), substrateChains: new Map([[call.chain, chain]]) }
-  await recordMarkedRun(deps, [{ ...signed, run: report.run, slot: 0, status: 'signed' }], await chain.final())
-  expect(advance.mock.calls).toMatchObject([[{ settlement: { status: verdict === 'same' ? 'final' : 'abandoned' } }]])
+  await client.query('delete from settlement')
+  const body = {
+    ...signed.report,
+    bundle: zeroHash,
+    setVersion: 0,
+    payloadHash: zeroHash,
+    setHash: zeroHash,
+    deliveryGas: 0,
+    validUntil: 20_000n,
+  }
+  await store.queueSettlements([{ ...signed, run, slot: 0, receiver: report.receiver, report: body }], 1)
+  const deps = { store, clock: { nowMs: () => 2 }, chains: new Map(), substrateChains: new Map([[call.chain, chain]]) }
+  await recordMarkedRun(deps, await store.settlements(run), { ...(await chain.final()), hash: zeroHash })
+  expect(await store.settlements(run)).toMatchObject([{ status: verdict === 'same' ? 'final' : 'abandoned' }])
 })
 
 test('a mark’s time proves nothing if a restore may have lost a report of that time', async () => {
-  expect(await compareMarkedCall(chainOf([OURS], pruned), call, 701)).toMatchObject({ verdict: 'unknown' })
+  const chain = chainOf([OURS], pruned)
+  expect(await compareMarkedCall(chain, call, 701)).toMatchObject({ verdict: 'unknown' })
+
+  async function failureAfterRestoreAt(toMs) {
+    const deps = { chains: new Map(), substrateChains: new Map([[call.chain, chain]]), gaps: [{ toMs }] }
+    return (await confirmDelivery(deps, { run: { turn: 'active' }, terms: { validityMs: 10 } }, call)).failure?.code
+  }
+  expect([await failureAfterRestoreAt(690), await failureAfterRestoreAt(691)]).toEqual([undefined, 'call_unverified'])
 })
 
 test.each([
