@@ -163,7 +163,15 @@ test('a dry run answers with every worker’s values, and refuses when too many 
 
 test('a new owner sees the test PHA that will be given', async () => {
   const { body } = await ask<OwnerAccount>(owner, { params: { key: bob.address } })
-  expect(body).toEqual({ key: bob.owner, balancePha: 10_000, stakedPha: 0, nextNonce: 0, known: false, nowMs: expect.any(Number) })
+  expect(body).toEqual({
+    key: bob.owner,
+    balancePha: 10_000,
+    stakedPha: 0,
+    nextNonce: 0,
+    known: false,
+    nowMs: expect.any(Number),
+    signInSite: expect.any(String),
+  })
   expect((await ask<Problem>(owner, { params: { key: 'not-an-address-at-all' } })).body.code).toBe('bad_address')
 })
 
