@@ -48,6 +48,9 @@ function locate(program) {
   return folders.map((folder) => path.join(folder, process.platform === 'win32' ? `${program}.exe` : program)).find(isExecutable)
 }
 
+/** Returns the paths of the packages' programs that are installed. */
+export const listInstalledTools = () => Object.values(PACKAGES).flatMap(({ programs }) => programs.flatMap((one) => locate(one) ?? []))
+
 /**
  * Returns the path of a program that a test needs, from `.cache/tools/bin` or `PATH`.
  * @example spawn(findTool('temporal'), ['server', 'start-dev'])

@@ -1,20 +1,19 @@
-// Runs the suites that are named, or the fast one. CONTRIBUTING.md describes them.
+// Runs the suites that are named, or the fast one. scripts/test-runner/README.md describes them.
 //
-//   node scripts/test.mjs [fast] [checks] [slow] [system] [model] [journeys] [heavy] [--full] [--since REV] [--shard 1/2]
+//   node scripts/test.mjs [fast] [checks] [slow] [system] [model] [journeys] [heavy] [--full] [--resume] [--since REV] [--shard 1/2]
+import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { VITEST } from './test-runner/phases.mjs'
+import { listVitestFiles } from './test-runner/phases.mjs'
 import { planStages, SUITES } from './test-runner/plan.mjs'
+import { makeResumable } from './test-runner/resume/resume.mjs'
 import { finish, runPhases } from './test-runner/run-phases.mjs'
-import { runProgram } from './test-runner/run-program.mjs'
 import { changedSince, touchedBy } from './test-runner/since.mjs'
 import { isolateTemporaryFiles } from './test-runner/temporary-folder.mjs'
 
 /** The arguments that limit Vitest and Playwright to the tests that a change can affect. @param {string} revision */
 async function filtersSince(revision) {
   const touched = touchedBy(changedSince(revision))
-  const { code, output } = await runProgram({ name: 'list', args: [VITEST, 'list', '--changed', revision, '--filesOnly'] })
-  if (code !== 0) throw new Error(`Vitest could not list the affected tests:\n${output}`)
-  const importing = output.split('\n').flatMap((line) => /\S+\.test\.\w+$/.exec(line) ?? [])
+  const importing = await listVitestFiles(['--changed', revision])
   return {
     vitest: ['--passWithNoTests', ...importing, ...touched.tests, 'scripts/checks'],
     playwright: touched.journeys === 'changed' ? [`--only-changed=${revision}`, '--pass-with-no-tests'] : [],
@@ -22,7 +21,7 @@ async function filtersSince(revision) {
 }
 
 const { values, positionals } = parseArgs({
-  options: { full: { type: 'boolean' }, since: { type: 'string' }, shard: { type: 'string' } },
+  options: { full: { type: 'boolean' }, resume: { type: 'boolean' }, since: { type: 'string' }, shard: { type: 'string' } },
   allowPositionals: true,
 })
 const unknown = positionals.find((name) => !SUITES.includes(name))
@@ -30,9 +29,14 @@ if (unknown !== undefined) {
   console.error(`There is no suite “${unknown}”. The suites are ${SUITES.join(', ')}. To run one file: npx vitest run FILE`)
   process.exit(2)
 }
+if (values.resume && values.shard !== undefined) {
+  console.error('A run with --shard cannot be resumed, because a shard’s files depend on which are left. Leave out one of the options.')
+  process.exit(2)
+}
 isolateTemporaryFiles()
 if (values.full) process.env.PHAT_TEST_FULL = '1'
 const filters = values.since === undefined ? { vitest: [], playwright: [] } : await filtersSince(values.since)
 const shard = values.shard === undefined ? [] : [`--shard=${values.shard}`]
 const args = { vitest: [...filters.vitest, ...shard], playwright: [...filters.playwright, ...shard] }
-finish(await runPhases(...planStages(positionals.length > 0 ? positionals : ['fast'], args)))
+const stages = planStages(positionals.length > 0 ? positionals : ['fast'], args)
+finish(await runPhases(...(values.resume ? makeResumable(stages, path.resolve(import.meta.dirname, '..')) : stages)))

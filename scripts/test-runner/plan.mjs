@@ -1,5 +1,5 @@
 import { FAST_CHECKS, SLOW_CHECKS, TYPES } from '../checks/list.mjs'
-import { checkPhase, playwrightPhase, vitestPhase } from './phases.mjs'
+import { checkPhase, playwrightPhase, preparationPhase, vitestPhase } from './phases.mjs'
 
 export const SUITES = ['fast', 'checks', 'slow', 'system', 'model', 'journeys', 'heavy']
 
@@ -17,14 +17,18 @@ export function planStages(suites, args) {
 
   const fast = ifSelected(['fast'], () => [
     // The type check reads .next/types, which the build rewrites, so they share a lane.
-    [checkPhase(TYPES), checkPhase({ name: 'build', args: [BUILD, '--app-only'] }), playwrightPhase('tour', ['tour'], args.playwright)],
+    [
+      checkPhase(TYPES),
+      preparationPhase({ name: 'build', args: [BUILD, '--app-only'] }),
+      playwrightPhase('tour', ['tour'], args.playwright),
+    ],
     [vitestPhase('unit, integration', ['unit', 'integration'], 2, args.vitest)],
     FAST_CHECKS.map(checkPhase),
   ])
   const prerequisites = ['scripts/test-prerequisites.mjs', ...ifSelected(['heavy'], () => ['--heavy'])]
   const preparation = ifSelected(['system', 'journeys', 'heavy'], () => [
-    [checkPhase({ name: 'test tools', args: prerequisites })],
-    [checkPhase({ name: 'package build', args: [BUILD] })],
+    [preparationPhase({ name: 'test tools', args: prerequisites })],
+    [preparationPhase({ name: 'package build', args: [BUILD] })],
   ])
   // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
   const kinds = ['slow', 'system', 'model'].filter((kind) => suites.includes(kind))
@@ -43,5 +47,6 @@ export function planStages(suites, args) {
   const heavy = ifSelected(['heavy'], () => [
     [vitestPhase('heavy tests', ['heavy'], 3, args.vitest), playwrightPhase('heavy journeys', ['heavy'], args.playwright)],
   ])
-  return [fast, preparation, slower, journeys, heavy]
+  const withTools = [slower, journeys, heavy].map((lanes) => lanes.map((lane) => lane.map((phase) => ({ ...phase, usesTools: true }))))
+  return [fast, preparation, ...withTools]
 }

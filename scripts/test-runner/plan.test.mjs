@@ -11,7 +11,7 @@ const phasesOf = (suites) => planStages(suites, { vitest: [], playwright: [] }).
 test('the gate runs every suite but the heavy one, and test:all runs them all in full', () => {
   expect(read('.ci/run').match(/^ *run_suite .+/gm)).toEqual(['run_suite npm test', 'run_suite npm run test:slower'])
   expect(['fast', ...suitesOf('test:slower'), 'heavy']).toEqual(SUITES)
-  expect(suitesOf('test:all')).toEqual([...SUITES, '--full'])
+  expect(suitesOf('test:all')).toEqual([...SUITES, '--full', '--resume'])
 })
 
 test('every project of Playwright runs once, and every kind of Vitest file except the long ones', () => {

@@ -41,7 +41,8 @@ export async function runPhases(...stages) {
     // A runner that crashes must not be judged by the report of an earlier run.
     for (const file of [phase.report, logFile]) if (file !== undefined) rmSync(file, { force: true })
     running.set(phase.name, '')
-    const outcome = await runProgram(phase, (text) => {
+    const run = phase.run ?? ((onOutput) => runProgram(phase, onOutput))
+    const outcome = await run((text) => {
       if (logFile !== undefined) appendFileSync(logFile, text)
       const progress = [...text.matchAll(/\[(\d+\/\d+)\]/g)].at(-1)?.[1]
       if (progress !== undefined) running.set(phase.name, progress)
@@ -49,9 +50,9 @@ export async function runPhases(...stages) {
     running.delete(phase.name)
     const results = phase.read(outcome)
     if (timesFile !== undefined) writeFileSync(timesFile, `${formatSlowest(results.times, results.times.length)}\n`)
-    if (results.count.failed > 0) console.log(outcome.output.replaceAll(/^.*\[\d+\/\d+\].*\n/gm, '').trimEnd())
+    if (results.count.failed > 0) console.log(outcome.output.replaceAll(/^.*(\[\d+\/\d+\]|FILE RESULT).*\n/gm, '').trimEnd())
     printRow(phase.name, formatCount(results.count), outcome.seconds)
-    finished.push({ ...outcome, ...results })
+    finished.push({ ...outcome, ...results, name: phase.name })
   }
 
   const timer = setInterval(() => {

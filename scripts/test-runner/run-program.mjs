@@ -35,5 +35,5 @@ export function runProgram({ name, args, env = {} }, onOutput) {
 
 /** Prints one row of the table of results. @param {string} name @param {string} result @param {number} seconds */
 export function printRow(name, result, seconds) {
-  console.log(`${name.padEnd(20)}${result.padEnd(30)}${seconds.toFixed(1).padStart(7)} s`)
+  console.log(`${name.padEnd(28)}${result.padEnd(30)}${seconds.toFixed(1).padStart(7)} s`)
 }
