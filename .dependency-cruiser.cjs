@@ -15,6 +15,7 @@ const STAGES = [
     'protocol/payments',
     'protocol/offences',
     'protocol/health',
+    'protocol/go-live',
     'protocol/sealing',
   ],
   ...['analysis/dry-run', 'analysis/offences', 'analysis/timing', 'analysis/stress', 'analysis/backtest', 'analysis/rehearse'],

@@ -110,19 +110,19 @@ export type { StepTrace } from './protocol/evaluate/evaluate'
 export { rewordFault } from './protocol/evaluate/reword-fault'
 export { wireName, wireOrigin } from './protocol/evaluate/wire-name'
 export { workflowFactsOf } from './protocol/evaluate/workflow-facts'
-export { backupCommand } from './protocol/health/checklist/backup-command'
+export { backupCommand } from './protocol/go-live/checklist/backup-command'
 export {
   checkAlerts,
   checkApprovers as checkApproversItem,
   checkController,
   checkOperators,
   MIN_OPERATORS,
-} from './protocol/health/checklist/deployment-checks'
-export { checkBudget, checkMonitor } from './protocol/health/checklist/installation-checks'
-export { CHECKLIST_ITEMS } from './protocol/health/checklist/items'
-export { type Consumer, consumerSchema } from './protocol/health/consumers/consumer'
-export { describeMove, describeStop, listConsumerNotes } from './protocol/health/consumers/effects'
-export { CONSUMER_KINDS, CONSUMERS } from './protocol/health/consumers/table'
+} from './protocol/go-live/checklist/deployment-checks'
+export { checkBudget, checkMonitor } from './protocol/go-live/checklist/installation-checks'
+export { CHECKLIST_ITEMS } from './protocol/go-live/checklist/items'
+export { type Consumer, consumerSchema } from './protocol/go-live/consumers/consumer'
+export { describeMove, describeStop, listConsumerNotes } from './protocol/go-live/consumers/effects'
+export { CONSUMER_KINDS, CONSUMERS } from './protocol/go-live/consumers/table'
 export { describeRecoverability } from './protocol/health/describe-recoverability'
 export { describeFailover, type Failover, failoverSchema } from './protocol/health/failover'
 export { CAUSE_NAMES, CAUSES, type Cause, isCause, isOutage, LEVELS, type Level } from './protocol/health/findings/causes'

@@ -273,5 +273,5 @@ const engineElsewhereFault = () =>
 
 export { originOf } from './protocol/attest/settled-feeds'
 export { createSourceValueReader, type SourceValueReader } from './protocol/evaluate/source-value'
-export { isRegistering } from './protocol/health/checklist/registration'
+export { isRegistering } from './protocol/go-live/checklist/registration'
 export type { SignedCalls } from './runtime/runs/safe/signed-calls'

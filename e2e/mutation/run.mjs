@@ -22,7 +22,7 @@ const UNUSED_BY_UNIT_TESTS = [
   '/docs',
   '/packaging',
   '*.md',
-  '!/engine/README.md',
+  '!/engine/protocol/delivery/README.md',
   '/e2e/**/*.*',
   '!/e2e/mutation/*.mjs',
   '!/e2e/released/*/evidence.json',

@@ -6,7 +6,7 @@ import { previousRelease, releases } from './releases.fixture'
 
 const read = (file: string) => readFileSync(path.resolve(import.meta.dirname, '../..', file), 'utf8')
 const { version } = JSON.parse(read('package.json'))
-const HOW_TO_RECORD = 'Record a release with “npm run release:record”, as “Make a release” in CONTRIBUTING.md describes.'
+const HOW_TO_RECORD = 'Record a release with “npm run release:record”, as scripts/release/README.md describes.'
 
 const FILES_OF_EVERY_RELEASE = `bricks.json bundle-ids.json cli-help.txt evidence.json expected.json graphs.json installation.tar.br
   migrations.json openapi.json`.split(/\s+/)

@@ -29,9 +29,28 @@ test.each(Object.entries(GROUPS))('%s names every folder of %j', (page, groups) 
   expect(groups.flatMap(subfoldersOf).filter((name) => !text.includes(`\`${name}\``))).toEqual([])
 })
 
-test.each(['ARCHITECTURE.md', 'engine/README.md', 'scripts/build/README.md'])('every path that %s mentions exists', (page) => {
+test.each(['ARCHITECTURE.md', 'scripts/build/README.md'])('every path that %s mentions exists', (page) => {
   expect(pathsIn(page).length).toBeGreaterThan(5)
   expect(pathsIn(page).filter(isMissing)).toEqual([])
+})
+
+test('every path exists in the READMEs of the engine', () => {
+  const pages = files.filter((file) => /^engine\/.*README\.md$/.test(file))
+  expect(pages.length).toBeGreaterThan(20)
+  expect(pages.flatMap(pathsIn).filter(isMissing)).toEqual([])
+})
+
+test('every path exists in the columns of the map that are relative to a folder', () => {
+  const folders = ['engine/adapters/prisma', 'app/_server', 'app', 'engine/cli']
+  const rows = read('ARCHITECTURE.md')
+    .split('\n')
+    .map((line) => line.split('|').slice(4, -1))
+    .filter((cells) => cells.length === folders.length)
+  const paths = rows.flatMap((cells) =>
+    cells.flatMap((cell, column) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => `${folders[column]}/${name}`)),
+  )
+  expect(paths.length).toBeGreaterThan(50)
+  expect(paths.filter(isMissing)).toEqual([])
 })
 
 test('every path exists in the READMEs that ARCHITECTURE.md links to', () => {

@@ -19,7 +19,7 @@ type Rows = readonly (readonly string[])[]
 type RowRole = 'total' | 'likely' | 'possible' | 'named' | 'outside'
 
 /** A row’s role, and the evidence for it. */
-export interface Finding extends Omit<Suspicion, 'role'> {
+export interface RowVerdict extends Omit<Suspicion, 'role'> {
   role: RowRole
   /** Set if the row is labelled as a total, and is the sum of other rows beyond chance. */
   isProven?: boolean
@@ -28,7 +28,7 @@ export interface Finding extends Omit<Suspicion, 'role'> {
 }
 
 /** Finds the rows that are not plain data, by their index. `column` is the one that is read, and labels in the `ignored` columns do not count. */
-export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Map<number, Finding> {
+export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Map<number, RowVerdict> {
   const labels = rows.map((cells) => cells.find((text, at) => !ignored.has(at) && isTotalLabel(text)) ?? blankLabel(cells, rows))
   const columns = [...new Set([column ?? 0, ...(rows[0] ?? []).slice(0, MAX_COLUMNS).keys()])]
   const numbers = memoize((at: number) => MARKS.map((mark) => numbersIn(rows, at, mark)))
@@ -37,7 +37,7 @@ export function findTotals(rows: Rows, column: number | undefined, ignored: Read
   // To equal one other row proves little, unless that is the only one or the table has other totals.
   const hasFirmTotal = rows.length === 2 || labelled.some(({ label, parts }) => parts && (parts.count > 1 || TOTAL.test(label)))
   const addUpAll = labelled.reduce((count, { parts }) => Math.max(count, parts?.count ?? 0), 0) >= rows.length - labelled.length
-  const findings = new Map<number, Finding>()
+  const findings = new Map<number, RowVerdict>()
   for (const { at, label, parts } of labelled) {
     const isLastLine = at === rows.length - 1 && TOTAL.test(label) && rows[at]?.find((text) => text !== '') === label
     const isPlain = TOTAL.test(label) && !HOMONYM.test(label)

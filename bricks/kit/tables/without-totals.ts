@@ -2,7 +2,7 @@ import { Fault } from '../fault'
 import { combinesItems, type Reading } from '../releases/reader-rules'
 import type { TextFieldConfig } from '../text-fields'
 import { asWarning } from '../warning'
-import { type Finding, findTotals } from './find-totals'
+import { findTotals, type RowVerdict } from './find-totals'
 import { isTotalLabel } from './total-labels'
 
 interface Cells {
@@ -33,7 +33,7 @@ type TotalsConfig = Pick<TextFieldConfig, 'totals' | 'take'>
 export function withoutTotals<Row extends Cells>(selection: RowSelection<Row>, config: TotalsConfig, reading: Reading): readonly Row[] {
   const { rows, unchecked, column, describe } = selection
   if (reading.doubts === 'ignore') return unchecked
-  const findings = config.totals === 'keep' || rows.length < 2 ? new Map<Row, Finding>() : findingsOf(selection, reading)
+  const findings = config.totals === 'keep' || rows.length < 2 ? new Map<Row, RowVerdict>() : findingsOf(selection, reading)
   const settings = { ...config, take: column === undefined ? 'all' : config.take }
   const total = settings.take === 'all' ? unchecked.find((row) => findings.get(row)?.isProven) : undefined
   // Rows that no brick reads keep their labels, by which a caller can pick the total. A bare list of numbers does not.
@@ -53,7 +53,7 @@ const taken = <Row>(rows: readonly Row[], { take }: TotalsConfig): readonly Row[
 
 function checkedRows<Row extends Cells>(
   { rows, unchecked, describe, skipsTotal }: RowSelection<Row>,
-  findings: ReadonlyMap<Row, Finding>,
+  findings: ReadonlyMap<Row, RowVerdict>,
   config: TotalsConfig,
   reading: Reading,
 ): readonly Row[] {
@@ -84,7 +84,7 @@ function checkedRows<Row extends Cells>(
 }
 
 /** Whether the setting “Total rows” leaves out a row. */
-function leavesOut(finding: Finding | undefined, totals: TotalsConfig['totals'], { dropsSums }: Reading): boolean {
+function leavesOut(finding: RowVerdict | undefined, totals: TotalsConfig['totals'], { dropsSums }: Reading): boolean {
   if (!finding || finding.role === 'named') return false
   if (finding.role === 'total') return true
   if (finding.role === 'outside' || (finding.isSumOnly && !dropsSums)) return totals === 'parts' && finding.isOutside === true
@@ -95,7 +95,7 @@ function leavesOut(finding: Finding | undefined, totals: TotalsConfig['totals'],
 export function findingsOf<Row extends Cells>(
   { rows, table, column }: Pick<RowSelection<Row>, 'rows' | 'table' | 'column'>,
   { dropsSums }: Reading,
-): Map<Row, Finding> {
+): Map<Row, RowVerdict> {
   // A label that all selected rows have, such as the category “Total” of a statistics table, names the series.
   const shared = new Set([...(rows[0]?.cells.keys() ?? [])].filter((at) => rows.every(({ cells }) => isTotalLabel(cells[at] ?? ''))))
   const find = (among: readonly Row[]) => {
@@ -144,11 +144,11 @@ export const describePickedTotals = ({ totals, take }: TotalsConfig): string | u
 const OUTSIDE = 'is not part of the table’s total, so it may not be an item'
 
 /** The warning for a row that is read although it may not be data. */
-export const mayBeTotalWarning = (row: string, finding: Finding | undefined): string =>
+export const mayBeTotalWarning = (row: string, finding: RowVerdict | undefined): string =>
   asWarning(`${row} is read as data, although it ${finding?.role === 'outside' ? OUTSIDE : 'may be a total'}. Set “Total rows”.`)
 
 /** The fault for a row that may or may not be data. */
-export function totalRowFault(row: string, finding: Finding | undefined): Fault {
+export function totalRowFault(row: string, finding: RowVerdict | undefined): Fault {
   const { role, isSumOnly, isOutside } = finding ?? {}
   const leaveOut = { title: role === 'outside' ? 'Leave out only the totals' : 'Leave out totals', settings: { totals: 'leave-out' } }
   return new Fault('total_row', `${row} ${role === 'outside' ? OUTSIDE : 'looks like a total of other rows'}.`, {

@@ -2,16 +2,16 @@ import { pathName } from '../../../bricks/kit/json/path-name'
 import { groupBy } from '../../protocol/agree/group-by'
 import { excerpt } from '../dry-run/excerpt'
 import { summarizeEvents } from './moves/describe-events'
-import type { Finding, Guard, StressResult } from './result'
+import type { Guard, ReachingCase, StressResult } from './result'
 
 /** Findings that one guard stops, or those for which no guard was found. */
 export interface FindingGroup {
   guard: Guard | undefined
-  findings: Finding[]
+  findings: ReachingCase[]
 }
 
 /** Groups findings by their guard, the largest group first and those without a guard last. */
-export function groupFindings(findings: readonly Finding[]): FindingGroup[] {
+export function groupFindings(findings: readonly ReachingCase[]): FindingGroup[] {
   const groups = [...groupBy(findings, ({ guard }) => JSON.stringify(guard ?? null)).values()]
   return groups
     .map((group) => ({ guard: group[0]?.guard, findings: group }))
@@ -39,7 +39,7 @@ function summarizeCorruptions({ verdict, tried, reached, reason }: Omit<StressRe
 const MAX_VALUE_LENGTH = 60
 
 /** Where a finding’s reply was corrupted and what came of it, such as “price: feed gets 0 instead of 3000”. */
-export function describeFinding({ field, down, node, value, expected }: Finding): string {
+export function describeFinding({ field, down, node, value, expected }: ReachingCase): string {
   const where = [field?.replace(/(?<=^|, )\$[^,]*/, (path) => pathName(path) || 'the response'), down && `with ${down} down`]
     .filter(Boolean)
     .join(' ')

@@ -36,7 +36,7 @@ export interface Guard {
 }
 
 /** A case that reaches the chain. */
-export interface Finding {
+export interface ReachingCase {
   /** The source’s name in a Sources brick, or else its host or chain, followed by its path if several sources share the host. */
   source: string
   corruption: Corruption
@@ -94,7 +94,7 @@ export interface StressResult {
   tried: number
   same: number
   refused: number
-  reached: Finding[]
+  reached: ReachingCase[]
   /** True if the workflow has more cases than the limit allows, so that some were left out. */
   limited: boolean
   /** True if some cases, a whole source or the age of its data were not tested, so that `safe` holds only for the rest. `notes` says which. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { applyFix } from '../../../app/_editor/edit/apply-fix'
 import { compile } from '../../workflow/compile/compile'
-import type { Finding, StressResult } from './result'
+import type { ReachingCase, StressResult } from './result'
 import { catalogue, graphOf, NOW_MS, type Nodes, stress } from './stress.fixture'
 import { stressTest } from './stress-test'
 
@@ -186,7 +186,7 @@ describe('outcomes', () => {
 })
 
 describe('guards', () => {
-  const nameOf = ({ source, corruption, field, down }: Finding) => [source, corruption, field, down].join(' ')
+  const nameOf = ({ source, corruption, field, down }: ReachingCase) => [source, corruption, field, down].join(' ')
 
   it.each([
     ['a single source', feed, { 'a.example/p': ticker }, ['bound', 'max-age']],

@@ -22,7 +22,7 @@ import { uncheckedProvidersOf } from './one-source'
 import { caseLimit, findTargets, MIN_ROW_CASES, planCases } from './plan-cases'
 import { listingsOf } from './prices/listings'
 import { describeOnlyRates, describeTolerated } from './prices/notes'
-import type { Finding, StressResult, StressVerdict } from './result'
+import type { ReachingCase, StressResult, StressVerdict } from './result'
 import { cutRows, type GraphTest, testRows } from './rows'
 import { type Answer, createRunner, type Run, type StressContext } from './runner'
 import { groupSources, isAnswered, recordReplies, replay, type Scenario, type StressSource } from './sources'
@@ -114,7 +114,7 @@ async function testGraph(
   const uncompared = targets.filter((target) => comparisonFixesOf(target, diagnostics).length > 0)
   const cases = await planCases(targets, judge, uncompared)
   const counts = { tried: Math.min(cases.length, limit), same: 0, refused: 0 }
-  const findings = new Map<Case, Finding>()
+  const findings = new Map<Case, ReachingCase>()
   // A corruption that reaches the chain alone would only repeat its finding with each other source down.
   const reachedAlone = new Set<Case['bodies']>()
   const tolerated = new Map<Case, Change>()
@@ -147,7 +147,7 @@ async function testGraph(
     events,
     limit,
   })
-  const reached = [...findings].map(([testCase, finding]): Finding => {
+  const reached = [...findings].map(([testCase, finding]): ReachingCase => {
     const guard = guards.get(testCase)
     return guard ? { ...finding, guard } : finding
   })
@@ -194,7 +194,7 @@ function withSummary({ result, gaps }: GraphTest): StressResult {
   return { verdict, summary: summarizeStress(result, untested), ...rest, ...(untested.length > 0 && { untested: [...new Set(untested)] }) }
 }
 
-function findingOf({ target, corruption, field, down }: Case, { node, value, expected }: Change): Finding {
+function findingOf({ target, corruption, field, down }: Case, { node, value, expected }: Change): ReachingCase {
   const where = { ...(field === undefined ? {} : { field }), ...(down ? { down: down.source.name } : {}) }
   return { source: target.source.name, corruption, value, expected, ...where, node }
 }

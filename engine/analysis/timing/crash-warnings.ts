@@ -1,6 +1,6 @@
 import type { CrashStop } from '../../../bricks/kit/definition/source'
 import { groupBy } from '../../protocol/agree/group-by'
-import { listSome } from '../../protocol/health/consumers/effects'
+import { listSome } from '../../protocol/go-live/consumers/effects'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 

@@ -1,4 +1,4 @@
-import type { MarketPrice } from '../../protocol/health/consumers/market-price'
+import type { MarketPrice } from '../../protocol/go-live/consumers/market-price'
 import { runGapOf } from '../../protocol/health/gaps/write-gap'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'

@@ -1,5 +1,5 @@
 import { parseDurations } from '../../../bricks/kit/fixes/durations'
-import { type Consumer, consumerSchema } from '../../protocol/health/consumers/consumer'
+import { type Consumer, consumerSchema } from '../../protocol/go-live/consumers/consumer'
 import { UsageError } from '../command'
 
 /** Reads `--consumer`, such as `own,max-age=2h,decimals=18,history=full`. `none` gives null. @throws {UsageError} */

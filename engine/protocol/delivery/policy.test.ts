@@ -127,8 +127,8 @@ test('a run follows the strictest rule among its writes', () => {
   expect(strictestRule([]).stateStoredAt).toBe('final')
 })
 
-test('engine/README.md has the table of rules', () => {
-  const rows = readFileSync('engine/README.md', 'utf8').matchAll(/^\| `(\w+)` \|[^|\n]+\| (\w+) \| (\w+) \|$/gm)
+test('README.md has the table of rules', () => {
+  const rows = readFileSync('engine/protocol/delivery/README.md', 'utf8').matchAll(/^\| `(\w+)` \|[^|\n]+\| (\w+) \| (\w+) \|$/gm)
   const listed = [...rows].map(([, reason, nextRunAfter, stateStoredAt]) => [reason, { nextRunAfter, stateStoredAt }])
   expect(Object.fromEntries(listed)).toEqual(DELIVERY_RULES)
 })

@@ -8,7 +8,7 @@ export interface DeliveryRule {
   stateStoredAt: Milestone
 }
 
-/** The rules that a write can follow, by reason. engine/README.md says when each applies. */
+/** The rules that a write can follow, by reason. The README beside this file says when each applies. */
 export const DELIVERY_RULES = {
   independent: { nextRunAfter: 'start', stateStoredAt: 'signed' },
   feed: { nextRunAfter: 'signed', stateStoredAt: 'signed' },

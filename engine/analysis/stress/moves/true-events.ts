@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../bricks/kit'
 import { isMixed, isPoolEntry } from '../../../../bricks/kit/sources/entry-traits'
-import { MAX_PRICE_DELAY_MS, RUN_EVERY_MINUTE } from '../../../protocol/health/consumers/market-price'
+import { MAX_PRICE_DELAY_MS, RUN_EVERY_MINUTE } from '../../../protocol/go-live/consumers/market-price'
 import { findBrick } from '../../../workflow/compile/resolve'
 import { marketPricesOf } from '../../timing/market-prices'
 import { isFinal, type Target } from '../cases'

@@ -1,4 +1,4 @@
-import type { SourceRoles } from '../../../protocol/health/checklist/facts'
+import type { SourceRoles } from '../../../protocol/go-live/checklist/facts'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
 import type { Catalogue } from '../../../workflow/compile/resolve'
 import { originOf } from '../one-source'

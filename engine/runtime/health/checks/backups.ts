@@ -1,7 +1,7 @@
 import { formatMinute } from '../../../protocol/deploy/format-time'
-import { backupCommand } from '../../../protocol/health/checklist/backup-command'
-import { coversRisks } from '../../../protocol/health/checklist/checklist-of'
-import { checkBackup, MAX_BACKUP_DAYS } from '../../../protocol/health/checklist/installation-checks'
+import { backupCommand } from '../../../protocol/go-live/checklist/backup-command'
+import { coversRisks } from '../../../protocol/go-live/checklist/checklist-of'
+import { checkBackup, MAX_BACKUP_DAYS } from '../../../protocol/go-live/checklist/installation-checks'
 import { deploymentSubjectOf, type Problem } from '../../../protocol/health/findings/finding'
 import type { Check } from './check'
 

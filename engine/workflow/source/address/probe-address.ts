@@ -13,7 +13,7 @@ import { baseCurrencyOf, describeImitation } from './currencies'
 import { describeDependence } from './describe-dependence'
 import { knownChain } from './known-chains'
 import { createDollarPrices, type DollarPrice, findMarkets } from './markets'
-import { type Finding, isSameAddress, type Probe, readToken, type Token, unsupported } from './probe'
+import { isSameAddress, type Probe, type ProbedAddress, readToken, type Token, unsupported } from './probe'
 import { probeCurve } from './probe-curve'
 import { probeFeed } from './probe-feed'
 import { findPools, probePool } from './probe-pool'
@@ -102,7 +102,7 @@ function readPair(text: string | undefined): string | undefined {
 }
 
 /** Pools come first, so that no typed function can read their spot price. */
-async function identify(probe: Probe): Promise<Finding> {
+async function identify(probe: Probe): Promise<ProbedAddress> {
   const { address, at, query } = probe
   const code = await requestChain(at.chain, { ...at.config, maxBytes: MAX_CODE_BYTES }, 'eth_getCode', [
     address,
@@ -120,7 +120,7 @@ async function identify(probe: Probe): Promise<Finding> {
   return token ? identifyToken(probe, token) : identifyContract(probe)
 }
 
-async function identifyContract(probe: Probe): Promise<Finding> {
+async function identifyContract(probe: Probe): Promise<ProbedAddress> {
   const [rate, round] = await Promise.all([probeRate(probe, undefined), callWords(probe.at, probe.address, 'latestRoundData()')])
   // A feed that dates its answer can go stale. One that only repeats the block’s time wraps a rate, which is better read with a limit.
   const isDated = round?.[3] !== undefined && Number(round[3]) * 1000 < probe.at.block.timeMs
@@ -130,7 +130,7 @@ async function identifyContract(probe: Probe): Promise<Finding> {
   return { summary: rate.summary, base: 'TOKEN', found: [], questions: [question, ...rate.questions], notes: [] }
 }
 
-async function identifyToken(probe: Probe, token: Token): Promise<Finding> {
+async function identifyToken(probe: Probe, token: Token): Promise<ProbedAddress> {
   const { query } = probe
   const base = probe.pair ? splitPair(probe.pair).base : baseCurrencyOf(probe, token)
   const [pools, markets] = await Promise.all([findPools(probe, token), findMarkets(probe, base, { maxAgeMs: query.maxAgeMs })])

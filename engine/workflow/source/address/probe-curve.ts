@@ -15,7 +15,17 @@ import { callWords } from '../../../../bricks/kit/onchain/reading'
 import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { curveEntry } from '../../../../bricks/kit/sources/price-entries'
 import { baseCurrencyOf, chooseTokens, describeImitation, quoteCurrencyOf } from './currencies'
-import { callAddress, callText, type Finding, type Found, isSameAddress, type Probe, readToken, toCurrency, unsupported } from './probe'
+import {
+  callAddress,
+  callText,
+  type Found,
+  isSameAddress,
+  type Probe,
+  type ProbedAddress,
+  readToken,
+  toCurrency,
+  unsupported,
+} from './probe'
 import { assertHasDepth, proposeMinDepth } from './probe-pool'
 
 type Coin = CurveCoins['baseToken']
@@ -28,7 +38,7 @@ const CAPPED_VERSION = 'v6.0.1'
 const OTHER_SOURCES = 'Enter the token’s own address, to look for its pools of Uniswap v3’s kind and its exchanges.'
 
 /** Recognises a Curve stable pool. @throws {Fault} if it is a pool of Curve that cannot be used. */
-export async function probeCurve(probe: Probe): Promise<Finding | undefined> {
+export async function probeCurve(probe: Probe): Promise<ProbedAddress | undefined> {
   const coins = await readCoins(probe)
   const [first, second] = coins
   if (!first || !second || !(await callWords(probe.at, probe.address, 'balances(uint256)', 0n))) return undefined

@@ -6,12 +6,12 @@ import { readNamedPair } from '../../../../bricks/kit/pairs/match-pair'
 import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { feedEntry } from '../../../../bricks/kit/sources/price-entries'
 import type { AddressQuestion } from './candidate'
-import { callText, type Finding, type Probe, toCurrency, unsupported } from './probe'
+import { callText, type Probe, type ProbedAddress, toCurrency, unsupported } from './probe'
 
 const RATE_NAME = /exchange[ _-]?rate|redemption|fundamental|\bNAV\b|\bratio\b/i
 
 /** Recognises another oracle’s feed with Chainlink’s interface. @throws {Fault} those of Feed read, such as `feed_stale`. */
-export async function probeFeed(probe: Probe): Promise<Finding | undefined> {
+export async function probeFeed(probe: Probe): Promise<ProbedAddress | undefined> {
   const { at, address: contract, query, nowMs } = probe
   if (((await callWords(at, contract, 'latestRoundData()'))?.length ?? 0) < 5) return undefined
   const description = await callText(probe, contract, 'description()', 200)

@@ -14,7 +14,7 @@ import { callWords } from '../../../../bricks/kit/onchain/reading'
 import { measurePool, shortHistoryFault } from '../../../../bricks/kit/onchain/v3-pool'
 import { DEFAULT_WINDOW_MS, MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { baseCurrencyOf, chooseTokens, describeCounting, describeImitation, quoteCurrencyOf } from './currencies'
-import { callAddress, type Finding, type Found, isSameAddress, type Probe, readToken, type Token, unsupported } from './probe'
+import { callAddress, type Found, isSameAddress, type Probe, type ProbedAddress, readToken, type Token, unsupported } from './probe'
 
 /** Below this depth, in any currency, a pool holds only dust. */
 const DUST = readDecimal('0.00001')
@@ -25,7 +25,7 @@ const OBSERVATIONS_PER_CALL = 500
 const MAX_OBSERVATIONS = 65_535
 
 /** Recognises a pool of Uniswap v3’s kind. @throws {Fault} if it is a pool that cannot be used. */
-export async function probePool(probe: Probe): Promise<Finding | undefined> {
+export async function probePool(probe: Probe): Promise<ProbedAddress | undefined> {
   const { address, at } = probe
   const addresses = await Promise.all(['token0()', 'token1()'].map((signature) => callAddress(probe, address, signature)))
   const [first, second] = await Promise.all(addresses.map((each) => (each ? readToken(probe, each) : undefined)))

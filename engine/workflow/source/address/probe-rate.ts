@@ -5,7 +5,17 @@ import { MAX_NAME_LENGTH } from '../../../../bricks/kit/sources/limits'
 import { type RateEntry, rateEntry } from '../../../../bricks/kit/sources/price-entries'
 import type { AddressQuestion } from './candidate'
 import { quoteCurrencyOf } from './currencies'
-import { callAddress, type Finding, type Found, type Probe, readToken, showNumber, type Token, toCurrency, unsupported } from './probe'
+import {
+  callAddress,
+  type Found,
+  type Probe,
+  type ProbedAddress,
+  readToken,
+  showNumber,
+  type Token,
+  toCurrency,
+  unsupported,
+} from './probe'
 
 /** Functions that give what one whole token is worth, without saying in what. Those with an argument take one whole token. */
 const RATE_FUNCTIONS = [
@@ -29,7 +39,7 @@ const RATE_FUNCTIONS = [
 const MIN_DIGITS = 7
 
 type Reader = Pick<RateEntry, 'contract' | 'call' | 'argument' | 'decimals' | 'hasShares'>
-type RateFinding = Pick<Finding, 'found' | 'questions' | 'quote'> & { summary: string }
+type RateFinding = Pick<ProbedAddress, 'found' | 'questions' | 'quote'> & { summary: string }
 
 /** Recognises an ERC-4626 vault, or another contract with a rate. `token` is set if the contract is a token itself. @throws {Fault} */
 export async function probeRate(probe: Probe, token: Token | undefined): Promise<RateFinding | undefined> {

@@ -45,7 +45,7 @@ export interface Found {
 }
 
 /** What an address turned out to be. */
-export interface Finding {
+export interface ProbedAddress {
   summary: string
   /** The currency that is priced, and the quote to propose if it must not be USD. */
   base: string

@@ -1,8 +1,8 @@
+import type { Safeguards } from '../../health/safeguards'
 import type { Funds } from '../../settle/funding'
 import type { ConsumedFeed } from '../consumers/check-consumer'
 import type { Consumer } from '../consumers/consumer'
-import type { Safeguards } from '../safeguards'
-import type { Finding } from './items'
+import type { ChecklistFinding } from './items'
 
 /** A chain that a deployment writes to, other than the installation’s own. */
 export interface ChecklistChain {
@@ -47,7 +47,7 @@ export interface ChecklistFacts extends Safeguards {
   /** Absent until someone says what reads the feeds. */
   consumer?: Consumer | undefined
   /** The findings about what Safes have granted. Absent if no job is in use or left over. */
-  safeFindings?: Finding[] | undefined
+  safeFindings?: ChecklistFinding[] | undefined
   /** The steps that pay a list which is not confirmed with their settings. */
   unconfirmedLists?: string[]
   /** `unguarded` names the sources of numbers whose age and range nothing checks. */

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../../../bricks/kit/time/day'
 import { durationCaveatOf, formatDaysLeft } from '../../settle/funding'
 import type { ChainFacts, ChecklistChain, ChecklistFacts } from './facts'
-import { type Check, type Finding, finding } from './items'
+import { type Check, type ChecklistFinding, finding } from './items'
 
 /** Gas that lasts fewer days than this is an open item. */
 const MIN_GAS_DAYS = 14
@@ -11,7 +11,7 @@ export const MAX_BACKUP_DAYS = 7
 const MAX_PING_AGE_MS = 15 * 60_000
 const NO_BACKUP_SEVERITY = 10_000
 
-function gasFinding({ id, name, gas }: ChecklistChain): Finding | undefined {
+function gasFinding({ id, name, gas }: ChecklistChain): ChecklistFinding | undefined {
   if (!gas)
     return finding(
       `unknown ${id}`,
@@ -56,7 +56,7 @@ export function checkBudget({ chains }: ChainFacts<'budgets'>): Check {
 }
 
 export function checkMonitor({ monitor, nowMs }: Pick<ChecklistFacts, 'monitor' | 'nowMs'>): Check {
-  const findings: Finding[] = []
+  const findings: ChecklistFinding[] = []
   if (!monitor)
     findings.push(
       finding(

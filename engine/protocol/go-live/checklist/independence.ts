@@ -1,6 +1,6 @@
 import { groupBy } from '../../agree/group-by'
 import type { ChecklistFacts } from './facts'
-import { type Finding, finding } from './items'
+import { type ChecklistFinding, finding } from './items'
 
 type Facts = Pick<ChecklistFacts, 'sources' | 'chains'>
 
@@ -21,7 +21,7 @@ function nameSome(names: readonly string[]): string {
 }
 
 /** Names the sources that can move a written value alone. A contract’s own rate is no finding, because no second source exists for it. */
-export function checkIndependence(facts: Facts): { verdict: string; findings: Finding[]; notes: string[]; isUnchecked: boolean } {
+export function checkIndependence(facts: Facts): { verdict: string; findings: ChecklistFinding[]; notes: string[]; isUnchecked: boolean } {
   const { trial, roles: { contracts = [], quotes = [] } = {} } = facts.sources
   const { deciding, untried, state, code } = trial
   const ofKind = (wanted: string) => deciding.filter((name) => contracts.some(({ provider, kind }) => provider === name && kind === wanted))

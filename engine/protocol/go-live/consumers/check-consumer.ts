@@ -1,4 +1,4 @@
-import { type Check, type Finding, finding } from '../checklist/items'
+import { type Check, type ChecklistFinding, finding } from '../checklist/items'
 import type { Consumer } from './consumer'
 import { ageLimitOf, describeOldValue, formatAgeLimit, listSome } from './effects'
 import {
@@ -27,7 +27,7 @@ export interface ConsumedFeed {
 }
 
 /** A finding whose `code` is that of the same warning before signing. */
-type ConsumerFinding = Finding & { code: string }
+type ConsumerFinding = ChecklistFinding & { code: string }
 
 /** One feed’s problem. Feeds with the same `key` are reported together, and `describe` receives their names. */
 interface Problem {

@@ -19,7 +19,7 @@ export type ChecklistItemId = (typeof CHECKLIST_ITEMS)[number]
 export const ADMIN_ITEMS: readonly ChecklistItemId[] = ['gas', 'budget', 'monitor', 'backup']
 
 /** One reason why an item is not done. */
-export interface Finding {
+export interface ChecklistFinding {
   /** Identifies the risk within its item, whatever the message’s wording is. */
   key: string
   /** Rises as this risk gets worse. */
@@ -34,7 +34,7 @@ export interface Finding {
 /** The result of an item’s check. `done` describes it if there are no findings. */
 export interface Check {
   done: string
-  findings: Finding[]
+  findings: ChecklistFinding[]
   /** What the owner should know whether or not the item is done. */
   notes?: string[]
   /** Whether a part of the check has not run yet. That is no finding, because scripts read the checklist right after deploying. */
@@ -42,4 +42,9 @@ export interface Check {
 }
 
 /** Builds a finding. */
-export const finding = (key: string, message: string, remedy: string, severity = 0): Finding => ({ key, severity, message, remedy })
+export const finding = (key: string, message: string, remedy: string, severity = 0): ChecklistFinding => ({
+  key,
+  severity,
+  message,
+  remedy,
+})

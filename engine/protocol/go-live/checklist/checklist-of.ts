@@ -2,9 +2,9 @@ import { checkConsumer } from '../consumers/check-consumer'
 import { checkAlerts, checkApprovers, checkController, checkOperators, checkOwner, checkSafe, checkSources } from './deployment-checks'
 import type { ChecklistFacts } from './facts'
 import { checkBackup, checkBudget, checkGas, checkMonitor } from './installation-checks'
-import { CHECKLIST_ITEMS, type Check, type ChecklistItemId, type Finding } from './items'
+import { CHECKLIST_ITEMS, type Check, type ChecklistFinding, type ChecklistItemId } from './items'
 
-type Risk = Pick<Finding, 'key' | 'severity'>
+type Risk = Pick<ChecklistFinding, 'key' | 'severity'>
 
 /** A decision to accept the risks that an item had at that time. */
 interface Waiver {
@@ -22,7 +22,7 @@ interface ChecklistItem {
   /** Set on a done item that has no finding so far, but whose check has not finished. */
   isUnchecked?: true
   summary: string
-  findings: Finding[]
+  findings: ChecklistFinding[]
   /** On an open item, the waiver has lapsed. */
   waiver: Waiver | null
 }

@@ -1,12 +1,12 @@
 import type { ChainFacts, ChecklistFacts } from './facts'
 import { checkIndependence } from './independence'
-import { type Check, type Finding, finding } from './items'
+import { type Check, type ChecklistFinding, finding } from './items'
 
 /** The smallest committee that tolerates a faulty member. */
 export const MIN_OPERATORS = 4
 
 export function checkOwner({ owner: { key, isThrowaway }, approvers }: ChecklistFacts): Check {
-  const findings: Finding[] = []
+  const findings: ChecklistFinding[] = []
   if (isThrowaway) {
     const remedy = approvers
       ? 'Propose a wallet’s account as the new owner. Once the approvers agree, it takes over, and the feeds keep their addresses.'
