@@ -6,9 +6,12 @@ import { CHAIN, dedupe, feedWrite, LOGGING, openQueue, pay, rowGraph } from '../
 import { openQueueSuite } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
 import { openAccount } from '../relayer/open-account'
+import { loadVersion } from '../runs/load'
 import { feedGraph } from '../testing/installation.fixture'
 import { placeReceiver } from '../testing/receivers.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
+import { idOf } from '../testing/stand-ins.fixture'
+import { recordUnknownCalls } from './record-calls'
 import { scanCalls } from './scan-loop'
 
 const { coordinator, pass, query } = await openQueueSuite()
@@ -161,4 +164,26 @@ test('a reverted unknown call that was redelivered while no engine ran is not re
   await pass(2_000)
   await again.send(2, { key: 'repeat' }).then(again.finish)
   expect(await job.paid()).toEqual([2])
+})
+
+const HELD = [
+  `update run set status = 'cancelled' where id = $1`,
+  `update event set data = data || '{"code": "calls_held"}' where run_id = $1 and type = 'run.ended'`,
+]
+
+test.each([
+  ['that a run has signed is known', {}, 0],
+  ['with other values than its run has is unknown', { payload: '0x99' }, 1],
+  ['of a run without an agreement is unknown', { changes: ['delete from agreement where run_id = $1'] }, 1],
+  ['of a run that the fence has held is unknown', { changes: HELD }, 1],
+])('someone else’s delivery of a call %s', async (_, { payload, changes = [] }, count) => {
+  const { deps } = coordinator
+  const job = await deploy(rowGraph(pay))
+  const [{ id: run }] = await job.send(1).then(job.finish)
+  const [own] = await deps.store.settlements(run)
+  for (const change of changes) await query(change, [run])
+  const read = async () => ({ timeMs: clock.nowMs(), payload: payload ?? own.payload })
+  const call = { deployment: job.id, run, slot: own.slot, receiver: own.receiver, hash: idOf(1), delivered: true, read }
+  await recordUnknownCalls(deps, await loadVersion(deps, job.id, 1), CHAIN, [call])
+  expect(await deps.store.findUnknownCalls(job.id, [run], '')).toHaveLength(count)
 })

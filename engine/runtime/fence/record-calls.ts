@@ -1,8 +1,10 @@
 // Decides which of the calls on a chain are unknown to this database, and stores those.
 
 import type { Hex } from 'viem'
+import type { SlotReport } from '../../protocol/attest/attestation'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { UnknownCall } from '../../protocol/health/fence'
+import type { NewRunEvent } from '../../protocol/record/events'
 import { workOf } from '../../protocol/settle/payload/work'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
@@ -89,15 +91,30 @@ async function isOwnCall(deps: RuntimeDeps, { runId, slot, work }: Pick<UnknownC
   const loaded = run && (await store.agreement(runId)) && (await withVersion(deps, run))
   if (!loaded || !isPrepared(loaded)) return false
   const events = run.status === 'cancelled' ? await store.events(runId, 0) : []
-  if (events.some(({ type, data }) => type === 'run.ended' && UNSIGNED_CODES.includes(data.code ?? ''))) return false
+  if (events.some(isUnsignedEnd)) return false
   const { reports } = await outcomeOf(deps, loaded)
-  return reports.some((report) => slot === ANY_SLOT || (report.slot === slot && (work === null || work === workOf(report))))
+  return reports.some((report) => isCallOfReport({ slot, work }, report))
+}
+
+/** Whether an event says that the fence has cancelled its run before any report was signed. */
+export const isUnsignedEnd = ({ type, data }: NewRunEvent): boolean => type === 'run.ended' && UNSIGNED_CODES.includes(data.code ?? '')
+
+/** Whether a call fits a report of its run, as far as the chain shows its slot and its work. */
+export function isCallOfReport({ slot, work }: Pick<UnknownCall, 'slot' | 'work'>, report: SlotReport): boolean {
+  if (slot === ANY_SLOT) return true
+  return report.slot === slot && (work === null || work === workOf(report))
 }
 
 /** Operators’ nodes return their calls and the state after a restore or a transfer, so the calls that they signed before it hold nothing. */
-async function loadRecallRule({ store, gaps = [] }: RuntimeDeps, { deployment, terms, version }: LoadedVersion) {
-  if (!operatorsOf(terms)) return () => false
-  const transferMs = (await store.transferOf(deployment.id))?.transfer?.act.expiryMs ?? 0
+async function loadRecallRule({ store, gaps = [] }: RuntimeDeps, loaded: LoadedVersion) {
+  if (!operatorsOf(loaded.terms)) return () => false
+  const transferMs = (await store.transferOf(loaded.deployment.id))?.transfer?.act.expiryMs ?? 0
+  const untilMs = recalledUntilMs(loaded, gaps, transferMs)
+  return (timeMs: number) => timeMs <= untilMs
+}
+
+/** Returns the latest time of a call that a version’s operators have signed before its newest restore or transfer. */
+export function recalledUntilMs({ terms, version }: LoadedVersion, gaps: NonNullable<RuntimeDeps['gaps']>, transferMs: number): number {
   const restoredMs = gaps.findLast(({ fromMs }) => version.createdMs <= fromMs)?.toMs ?? 0
-  return (timeMs: number) => timeMs <= Math.max(transferMs, restoredMs) + terms.validityMs + RESTORE_SKEW_MS
+  return Math.max(transferMs, restoredMs) + terms.validityMs + RESTORE_SKEW_MS
 }
