@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../bricks/kit'
 import { isMixed, isPoolEntry } from '../../../../bricks/kit/sources/entry-traits'
-import { MAX_PRICE_DELAY_MS, RUN_EVERY_MINUTE } from '../../../protocol/health/consumers/market-price'
+import { MAX_PRICE_DELAY_MS, RUN_EVERY_MINUTE } from '../../../protocol/go-live/consumers/market-price'
 import { findBrick } from '../../../workflow/compile/resolve'
 import { marketPricesOf } from '../../timing/market-prices'
 import { isFinal, type Target } from '../cases'
@@ -207,6 +207,7 @@ function remedyFor({ kind, code, reason, remedy, crashRemedy }: Blocker, provide
     return providers > 1
       ? 'Compare the sources with each other and remove this limit, or be ready to release the value.'
       : 'Be ready to release the value on the deployment’s page. With three independent sources, you need no hold.'
+  // A comparison quotes why it left each source out. This parses those frozen messages of released bricks.
   if (kind === 'range' || (kind === 'comparison' && /\brange\b| is (?:below|above) -?\d/.test(reason)))
     return providers > 1
       ? 'If the value can move this far, widen or remove the range. Sources that are compared with each other need none.'
