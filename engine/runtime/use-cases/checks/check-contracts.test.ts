@@ -1,17 +1,12 @@
-import { expect, test, vi } from 'vitest'
-import * as load from '../../runs/load'
-import * as state from '../../runs/state'
+import { expect, test } from 'vitest'
 import { OPERATOR_TERMS, SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
-import { hasStateToCarry, newestStateVersion } from './check-contracts'
+import { signedVersionOf } from './check-contracts'
 
 test.each([
-  ['simulated workers', SIMULATED_TERMS, false, 5, true],
-  ['operators who start afresh', OPERATOR_TERMS, false, 0, false],
-  ['operators who have yet to take over', { ...OPERATOR_TERMS, carriesState: true }, false, 5, true],
-  ['operators who have taken over', { ...OPERATOR_TERMS, carriesState: true }, true, 5, false],
-])('the newest state version of %s, and whether it is still to be carried', async (_, terms, hasOperators, version, mustCarry) => {
-  vi.spyOn(load, 'loadVersion').mockResolvedValue({ terms, deployment: {}, version: { n: 2 } })
-  vi.spyOn(state, 'writerOf').mockResolvedValue({ hasOperators, stateOffset: 2 })
-  const store = { state: async () => ({ version: 7 }), deployment: async () => ({}) }
-  expect([await newestStateVersion({ store }, '0x01'), await hasStateToCarry({ store }, '0x01')]).toEqual([version, mustCarry])
+  ['simulated workers', SIMULATED_TERMS, false, false, 5],
+  ['operators who start afresh', OPERATOR_TERMS, false, false, 0],
+  ['operators who have yet to take over', OPERATOR_TERMS, false, true, 5],
+  ['operators who have taken over', OPERATOR_TERMS, true, false, 5],
+])('the newest state version of %s', (_, terms, hasOperators, isCarried, version) => {
+  expect(signedVersionOf(7, { hasOperators, stateOffset: 2 }, terms, isCarried)).toBe(version)
 })

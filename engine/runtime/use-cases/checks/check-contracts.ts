@@ -12,7 +12,7 @@ import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { findPendingCarry } from '../../recovery/carry-state'
 import { lowerAddress } from '../../relayer/relay'
 import { loadVersion } from '../../runs/load'
-import { writerOf } from '../../runs/state'
+import { type StateWriter, writerOf } from '../../runs/state'
 import { unknownChainFault } from '../../runs/targets'
 import type { CaseDeps } from '../deps'
 import { checkAnswerTerms } from './check-answers'
@@ -44,9 +44,15 @@ export async function newestStateVersion({ store }: Pick<CaseDeps, 'store'>, dep
   const [writer, record] = await Promise.all([writerOf({ store }, deployment, newest), store.deployment(deployment)])
   if (!writer || !record) return newest.version
   const loaded = await loadVersion({ store }, deployment, record.version)
+  const isCarried = (await findPendingCarry({ store }, loaded, newest, writer)) !== null
+  return signedVersionOf(newest.version, writer, loaded.terms, isCarried)
+}
+
+/** Returns the version under which the committee of `terms` knows the state in a database row. */
+export function signedVersionOf(row: number, writer: StateWriter, terms: DeploymentTerms, isCarried: boolean): number {
   // Without `carriesState`, operators start from the empty state, not from what simulated workers left.
-  if (!writer.hasOperators && operatorsOf(loaded.terms) && !(await findPendingCarry({ store }, loaded, newest, writer))) return 0
-  return newest.version - writer.stateOffset
+  const startsAfresh = !writer.hasOperators && operatorsOf(terms) && !isCarried
+  return startsAfresh ? 0 : row - writer.stateOffset
 }
 
 /** Whether simulated workers run a deployment, or have left a state that its operators have yet to take over. */
