@@ -6,7 +6,7 @@ import path from 'node:path'
 import { listInstalledTools } from '../../test-tools.mjs'
 
 /** The variables that choose a seed, the length of a test, or a program to test with. */
-const SETTINGS = /^(PHAT_TEST_|PHAT_E2E_|E2E_|CI$|TZ$)/
+const SETTINGS = /^(PHAT_TEST_|PHAT_E2E_|PHAT_SUBSTRATE_RUNTIME$|E2E_|CI$|TZ$)/
 
 /** Returns git's hash of the working tree, with uncommitted and untracked files. It leaves the index alone. @param {string} root */
 export function hashWorkingTree(root) {

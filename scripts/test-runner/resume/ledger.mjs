@@ -8,6 +8,9 @@ import { readReport } from '../read-report.mjs'
  * @typedef {Record<string, { fingerprint: string, count: Count }>} PhaseResults the newest result of each file
  */
 
+/** A file whose tests were all skipped may lack something that has been installed since. @param {Count} count */
+const isPass = ({ passed, failed }) => passed > 0 && failed === 0
+
 /** Opens the record of each test file's newest result, by phase. A missing or damaged record is empty. @param {string} ledgerFile */
 export function openLedger(ledgerFile) {
   /** @type {Record<string, PhaseResults>} */
@@ -25,7 +28,7 @@ export function openLedger(ledgerFile) {
     /** The files that have passed under these conditions. @param {string} phase @param {string} fingerprint @returns {FileResult[]} */
     passes: (phase, fingerprint) =>
       entriesOf(phase)
-        .filter(([, result]) => result.fingerprint === fingerprint && result.count.failed === 0)
+        .filter(([, result]) => result.fingerprint === fingerprint && isPass(result.count))
         .map(([file, { count }]) => ({ file, count })),
     /** The files that failed when they last ran, under any conditions. @param {string} phase */
     failures: (phase) => entriesOf(phase).flatMap(([file, { count }]) => (count.failed > 0 ? [file] : [])),

@@ -1,4 +1,4 @@
-import { formatResultLine } from './result-lines.mjs'
+import { formatResultLine, RUN_ERROR_LINE } from './result-lines.mjs'
 
 /** @typedef {import('@playwright/test/reporter').TestCase} TestCase */
 
@@ -19,6 +19,10 @@ export default class FileResultsReporter {
   /** @param {unknown} _config @param {import('@playwright/test/reporter').Suite} suite */
   onBegin(_config, suite) {
     this.tests = suite.allTests()
+  }
+
+  onError() {
+    console.log(RUN_ERROR_LINE)
   }
 
   /** @param {TestCase} test @param {import('@playwright/test/reporter').TestResult} result */

@@ -8,3 +8,6 @@ export const formatResultLine = (file, count) =>
 /** Reads the complete result lines in a runner's output. @param {string} output @returns {import('./ledger.mjs').FileResult[]} */
 export const readResultLines = (output) =>
   [...output.matchAll(/FILE RESULT (\{"file":.+\}\})\r?\n/g)].map(([, json = '']) => JSON.parse(json))
+
+/** The line for an error that belongs to no test, such as a failed teardown or an unhandled rejection. */
+export const RUN_ERROR_LINE = 'FILE RESULT none, because the run itself had an error'

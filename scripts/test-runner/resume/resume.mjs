@@ -6,7 +6,7 @@ import { add } from '../count.mjs'
 import { runProgram } from '../run-program.mjs'
 import { fingerprintOf, hashWorkingTree } from './fingerprint.mjs'
 import { openLedger } from './ledger.mjs'
-import { readResultLines } from './result-lines.mjs'
+import { RUN_ERROR_LINE, readResultLines } from './result-lines.mjs'
 
 /** @typedef {import('../phases.mjs').Phase} Phase @typedef {import('./ledger.mjs').FileResult} FileResult */
 
@@ -14,6 +14,8 @@ const LEDGER_FILE = '.cache/test-results.json'
 const SAVE_EVERY_MS = 10_000
 /** A check has no files, and is recorded under this name. */
 const WHOLE_CHECK = ''
+
+const namesOf = (/** @type {FileResult[]} */ results) => results.map(({ file }) => file)
 
 /**
  * Returns stages that skip what has already passed.
@@ -24,6 +26,7 @@ export function makeResumable(stages, root) {
   const ledger = openLedger(path.join(root, LEDGER_FILE))
   const tree = hashWorkingTree(root)
   let hasTreeChanged = false
+  let hasPreparationFailed = false
 
   /** A result that arrives after an edit belongs to neither tree. */
   function isTreeUnchanged() {
@@ -40,7 +43,14 @@ export function makeResumable(stages, root) {
    */
   async function runAndRecord(phase, args, fingerprint, onOutput) {
     let output = ''
-    const save = (/** @type {FileResult[]} */ results) => isTreeUnchanged() && ledger.record(phase.name, fingerprint, results)
+    /** @param {FileResult[]} files @param {boolean} [hasCrashed] */
+    function save(files, hasCrashed = false) {
+      if (!isTreeUnchanged()) return
+      // An error that belongs to no file, or a stale build, can make any pass of this attempt wrong.
+      const isDoubtful = hasCrashed || hasPreparationFailed || output.includes(RUN_ERROR_LINE)
+      if (isDoubtful) ledger.forget(phase.name, namesOf(files))
+      ledger.record(phase.name, fingerprint, isDoubtful ? files.filter(({ count }) => count.failed > 0) : files)
+    }
     const timer = setInterval(() => save(readResultLines(output)), SAVE_EVERY_MS)
     const outcome = await runProgram({ ...phase, args }, (text) => {
       output += text
@@ -48,12 +58,8 @@ export function makeResumable(stages, root) {
     }).finally(() => clearInterval(timer))
     const results = phase.read(outcome)
     const files = phase.select ? readResultLines(output) : [{ file: WHOLE_CHECK, count: results.count }]
-    const names = files.map(({ file }) => file)
-    // A crash or a failed teardown belongs to no file, so any of this attempt's passes may be wrong.
-    const hasUnexplainedFailure = results.count.failed > 0 && files.every(({ count }) => count.failed === 0)
-    if (hasUnexplainedFailure) ledger.forget(phase.name, names)
-    else save(files)
-    return { outcome, results, names }
+    save(files, results.count.failed > 0 && files.every(({ count }) => count.failed === 0))
+    return { outcome, results, names: namesOf(files) }
   }
 
   /**
@@ -69,7 +75,7 @@ export function makeResumable(stages, root) {
       async run(onOutput) {
         const fingerprint = fingerprintOf({ root, tree, env: process.env, usesTools: phase.usesTools ?? false })
         const passes = only ? [] : ledger.passes(phase.name, fingerprint).filter(({ file }) => !attempted.has(file))
-        const except = [...attempted, ...passes.map(({ file }) => file)]
+        const except = [...attempted, ...namesOf(passes)]
         const args = await selectArgs(phase, { only, except })
         const ran = args && (await runAndRecord(phase, args, fingerprint, onOutput))
         for (const file of ran?.names ?? []) attempted.add(file)
@@ -83,6 +89,15 @@ export function makeResumable(stages, root) {
     }
   }
 
+  /** @param {Phase} phase @returns {Phase} */
+  const prepare = (phase) => ({
+    ...phase,
+    read(outcome) {
+      hasPreparationFailed ||= outcome.code !== 0
+      return phase.read(outcome)
+    },
+  })
+
   const phases = stages.flat(2)
   const attempted = new Map(phases.map((phase) => [phase, new Set()]))
   const retries = phases.flatMap((phase) => {
@@ -90,12 +105,12 @@ export function makeResumable(stages, root) {
     return failed.length > 0 ? [resume(phase, attempted.get(phase) ?? new Set(), failed)] : []
   })
   // The retries may need any preparation, so it all comes first and is not repeated.
-  const first = retries.length > 0 ? [...phases.filter(({ isPreparation }) => isPreparation), ...retries] : []
+  const early = retries.length > 0 ? phases.filter(({ isPreparation }) => isPreparation) : []
   const resumeLane = (/** @type {Phase[]} */ lane) =>
     lane
-      .filter((phase) => !first.includes(phase))
-      .map((phase) => (phase.isPreparation ? phase : resume(phase, attempted.get(phase) ?? new Set())))
-  return [[first], ...stages.map((lanes) => lanes.map(resumeLane))]
+      .filter((phase) => !early.includes(phase))
+      .map((phase) => (phase.isPreparation ? prepare(phase) : resume(phase, attempted.get(phase) ?? new Set())))
+  return [[[...early.map(prepare), ...retries]], ...stages.map((lanes) => lanes.map(resumeLane))]
 }
 
 /**

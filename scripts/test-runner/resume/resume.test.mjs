@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { add } from '../count.mjs'
 import { checkPhase, preparationPhase } from '../phases.mjs'
 import { runProgram } from '../run-program.mjs'
-import { readResultLines } from './result-lines.mjs'
+import { RUN_ERROR_LINE, readResultLines } from './result-lines.mjs'
 import { makeResumable } from './resume.mjs'
 
 const FILES = ['a', 'b', 'c']
@@ -23,6 +23,7 @@ for (const file of files) {
   console.log('FILE RESULT ' + JSON.stringify({ file, count: { passed: 2, failed, skipped: 0 } }))
   if (plan.stopsAfter === file) break
 }
+if (plan.hasError) console.log('${RUN_ERROR_LINE}')
 if (plan.crashes) process.exitCode = 1`
 
 function createProject() {
@@ -47,7 +48,9 @@ function createProject() {
     },
   }
   const logging = (name) => ({ name, args: ['-e', `require('fs').appendFileSync(process.argv[1] + '/.log', '${name} ')`, root] })
-  const stages = [[[checkPhase(logging('lint'))]], [[preparationPhase(logging('build')), tests]]]
+  const build = logging('build')
+  build.args[1] += `; process.exitCode = require('fs').readFileSync(process.argv[1] + '/.plan', 'utf8').includes('buildFails') ? 1 : 0`
+  const stages = [[[checkPhase(logging('lint'))]], [[preparationPhase(build), tests]]]
 
   async function run(plan = {}) {
     write('.plan', JSON.stringify(plan))
@@ -87,10 +90,14 @@ test('a file that failed runs first and only once, also on another tree', async 
   expect(await run()).toEqual({ ...EVERYTHING, ran: 'build c lint a b' })
 })
 
-test('a crash that no file explains leaves no pass of its attempt', async () => {
+test.each([
+  ['a crash', { crashes: true }, 'build a b c'],
+  ['an error of the run beside a failed file', { hasError: true, fails: 'c' }, 'build c a b'],
+  ['a failed build', { buildFails: true }, 'build a b c'],
+])('%s leaves no pass of its attempt', async (_, plan, ran) => {
   const { run } = createProject()
-  expect(await run({ crashes: true })).toMatchObject({ failed: 1 })
-  expect(await run()).toMatchObject({ ran: 'build a b c' })
+  expect(await run(plan)).toMatchObject({ failed: 1 })
+  expect(await run()).toEqual({ ...EVERYTHING, ran })
 })
 
 test('results that arrive after an edit are not recorded for the earlier tree', async () => {

@@ -1,12 +1,10 @@
-import { formatResultLine } from './result-lines.mjs'
-
-const ONE_FAILURE = { passed: 0, failed: 1, skipped: 0 }
+import { formatResultLine, RUN_ERROR_LINE } from './result-lines.mjs'
 
 /** A Vitest reporter that prints each file's result when the file has ended. */
 export default class FileResultsReporter {
   /** @type {import('vitest/node').Vitest | undefined} */
   vitest
-  reportedErrors = 0
+  hasReportedError = false
   isStopping = false
 
   /** @param {import('vitest/node').Vitest} vitest */
@@ -25,20 +23,17 @@ export default class FileResultsReporter {
     // The remaining tests of a run that is being stopped count as skipped, or are still pending.
     const isComplete = !this.isStopping && !states.includes('pending')
     if (isComplete) console.log(formatResultLine(file.moduleId, count))
-    this.failUnhandledErrors(file.moduleId)
+    this.reportUnhandledErrors()
   }
 
   onTestRunEnd() {
-    this.failUnhandledErrors()
+    this.reportUnhandledErrors()
   }
 
-  /** Fails the file of each new unhandled error, which Vitest itself reports only after a whole run. @param {string} [lastFile] */
-  failUnhandledErrors(lastFile) {
-    const errors = this.vitest?.state.getUnhandledErrors() ?? []
-    for (const error of errors.slice(this.reportedErrors)) {
-      const file = Object(error).VITEST_TEST_PATH ?? lastFile
-      if (file) console.log(formatResultLine(file, ONE_FAILURE))
-    }
-    this.reportedErrors = errors.length
+  /** Vitest itself reports unhandled errors only after a whole run, which a run that is stopped never reaches. */
+  reportUnhandledErrors() {
+    if (this.hasReportedError || !this.vitest?.state.getUnhandledErrors().length) return
+    this.hasReportedError = true
+    console.log(RUN_ERROR_LINE)
   }
 }
