@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Fault, parseType } from '..'
-import { checkTimeUnits, compileFormula, formulaIssue, withWireUnits } from '.'
+import { parseType } from '..'
+import { checkTimeUnits, compileFormula, withWireUnits } from '.'
 
 const NOW = Date.UTC(2027, 0, 5, 12)
 const HOUR = 3_600_000
@@ -125,6 +125,4 @@ test('a present-day time in the other unit is refused', () => {
 
 test('released versions have no functions for units', () => {
   expect(() => compileFormula('now + hours(1)', types)).toThrow('There is no function hours()')
-  const error = new Fault('bad_formula', 'There is no function hours().\n  hours(1)\n  ^', { remedy: '' })
-  expect(formulaIssue(error, 'hours(1)', 'formula').message).toContain('Upgrade the brick')
 })

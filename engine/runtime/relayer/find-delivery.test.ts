@@ -27,6 +27,7 @@ test.each([
   const report = { chain: CHAIN, anchor: ANCHOR, node: 'out', targetIndex: 0, slot: 0, receiver: RECEIVER, payload: '0x12', report: signed }
   const loaded = {
     run: { id: run, deploymentId: deployment, prepared: { targets: { out: [{ feed: isFeed }] } } },
+    terms: { validityMs: 1 },
     bundle: { content: { settlements: [] } },
   }
   const deps = { chains: new Map([[CHAIN, chain]]), substrateChains: new Map() }
