@@ -169,6 +169,8 @@ test('the web app alerts once after three minutes without an engine, and the ret
   expect(told).toMatchObject([{ message: expect.stringContaining('No engine is running') }])
   await standBy(2)
   expect(told).toHaveLength(1)
+  // Only an engine records incidents.
+  expect((await client.query('select kind from incident')).rows).toEqual([])
   await end('settled')
   await look()
   await look()

@@ -9,6 +9,7 @@ import { invalidateFence } from '../fence/read-fence'
 import { calling, counterGraph, runOnce, upgradeTo } from '../member/counter.fixture'
 import { drawnRun, settleRun } from '../member/drive.fixture'
 import { invalidateBudgets } from '../runs/budget'
+import { finishIfSettled } from '../runs/finish'
 import { withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
@@ -181,6 +182,23 @@ describe('a run that has an agreement', () => {
       adoptDeliveries(deps, loaded, [{ state: 'unsent', report }], [{ type: 'settlement.failed', data: { slot: 0, code } }])
     expect((await adopt('call_differs')).states).toMatchObject([{ version: 1 }])
     expect((await adopt('delivery_reverted')).states).toBeUndefined()
+  })
+
+  test.each([
+    ['call_differs', 1],
+    ['call_unverified', 1],
+    ['delivery_reverted', 0],
+  ])('fails with %s, and leaves the state at version %i', async (code, version) => {
+    const { loaded, task } = await agreeOnCall({ counts: true })
+    const { id, deploymentId } = loaded.run
+    await raiseFence(loaded)
+    await attest(deps, loaded, task, false)
+    const [{ slot, chain, receiver }] = (await outcomeOf(deps, loaded)).reports
+    const data = { slot, chain, receiver, sent: false, code, message: 'It failed.', remedy: 'Look.' }
+    await store.advance({ run: id, from: ['settling'], atMs: clock.nowMs(), events: [{ type: 'settlement.failed', data }] })
+    await finishIfSettled(deps, id)
+    const [{ status, reason }, state] = await Promise.all([store.run(id), store.state(deploymentId)])
+    expect([status, state.version, reason.includes('Later runs wait')]).toEqual(['failed', version, version === 0])
   })
 
   test('is named by a later run that has compared with its write, until that is mined', async () => {

@@ -277,11 +277,13 @@ test('a result that stays unknown and a message that is given up become open ite
   isReachable.mockRestore()
   receiverStatus = 404
   await engine.api().resendEffect(owner.key, run, 'harvest')
+  expect(await engine.store.run(run)).toMatchObject({ status: 'settling', waitsFor: 'write_result' })
   await step()
   expect([await statusOf(run), await itemsOf(run)]).toMatchObject(['partly_settled', [{ reason: expect.stringContaining('404') }]])
   await engine.api().dismissOpenItems(owner.key, subject.deployment, { runId: run, slot: (await itemsOf(run))[0].slot })
   expect(await itemsOf(run)).toEqual([])
   await engine.api().resendEffect(owner.key, run, 'good')
+  expect(await engine.store.run(run)).toMatchObject({ status: 'settling', waitsFor: 'effect_attempt' })
   await step()
   expect(await itemsOf(run)).toMatchObject([{ reason: expect.stringContaining('404') }])
   receiverStatus = 200
