@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { inSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
 import { database } from '../database'
 import { installation } from '../installation'
@@ -117,6 +117,21 @@ test.each([
   expect((await hiddenDeployments(await from(caller))).sort()).toEqual(hidden)
   expect([...idsOf(visible), ...hidden].sort()).toEqual(DEPLOYMENT_IDS.toSorted())
   expect(await findWithheldDeployments(await from(caller), DEPLOYMENT_IDS)).toEqual(new Set(withheld))
+})
+
+test('the replies of a deployment whose bundle is missing are withheld', async () => {
+  const db = database()
+  // This transaction skips foreign keys, which keep a version’s bundle in place.
+  const setBundle = (bundleCid: string) =>
+    db.$transaction([
+      db.$executeRaw`set local session_replication_role = replica`,
+      db.deploymentVersion.updateMany({ where: { deploymentId: 'd-open' }, data: { bundleCid } }),
+    ])
+  const { bundleCid } = await db.deploymentVersion.findFirstOrThrow({ where: { deploymentId: 'd-open' } })
+  onTestFinished(async () => void (await setBundle(bundleCid)))
+  expect(await isWithheld(await from('an editor'), 'deployment:d-open')).toBe(false)
+  await setBundle('missing')
+  expect(await isWithheld(await from('an editor'), 'deployment:d-open')).toBe(true)
 })
 
 test.each([
