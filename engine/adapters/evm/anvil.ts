@@ -1,6 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Fault } from '../../../bricks/kit/fault'
@@ -49,13 +52,18 @@ const STOP_TIMEOUT_MS = 5_000
  * @throws {Fault} `anvil_missing`, `port_in_use` or `anvil_failed`.
  */
 export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
-  const child = spawn(findAnvil(), toArguments(options), { stdio: ['ignore', 'pipe', 'pipe'] })
+  // Anvil writes the states of older blocks to disk, and never deletes them. They can take gigabytes, and the system’s temporary folder
+  // may be in memory, so they stay below anvil’s default folder.
+  const cacheFolder = join(homedir(), '.foundry/anvil/tmp', `phat-${randomUUID()}`)
+  const child = spawn(findAnvil(), [...toArguments(options), '--cache-path', cacheFolder], { stdio: ['ignore', 'pipe', 'pipe'] })
   const exited = new Promise<number | null>((resolve) => child.once('close', resolve))
+  // A folder that cannot be deleted only takes space, which is no reason to fail.
+  const cacheRemoved = exited.then(() => rm(cacheFolder, { recursive: true, force: true })).catch(() => {})
   const port = await awaitPort(child, options.port)
   if (child.pid === undefined) throw startFailedFault('it has no process id')
   const url = `http://127.0.0.1:${port}`
   if (options.startedAtS === undefined) await syncAnvilClock(url)
-  return { url, port, pid: child.pid, exited, stop: () => stop(child, exited) }
+  return { url, port, pid: child.pid, exited, stop: () => stop(child, exited).then(() => cacheRemoved) }
 }
 
 const nowS = () => Math.floor(Date.now() / 1_000)
