@@ -124,7 +124,8 @@ async function deliverFailedRun(queue, members, heard) {
     const signed = place < 3 ? await attest(task, agreement) : []
     signatures.push(...signed.filter(({ slot }) => slot === 0).map(({ worker, signature }) => ({ signer: worker, signature })))
     if (place < heard) return signed
-    throw new Fault('worker_silent', 'No response.', { remedy: '' })
+    // The run would ask a silent node again until its report has expired, so these members withhold their signatures with a refusal.
+    throw new Fault('task_refused', 'The member does not sign.', { remedy: '' })
   })
   const failed = (await queue.send(1).then(queue.finish)).at(-1)
   expect(failed.status).toBe('failed')
