@@ -244,7 +244,7 @@ describe('a deployment that pays from a Safe', () => {
     expect([await repeatsOf(similar, feed), await repeatsOf(similar, similar)]).toEqual([[], []])
   })
 
-  test('has its grants checked anew when test Safes are set up, although an earlier check is under way', async () => {
+  test('has its grants checked again when test Safes are set up, although an earlier check is in progress', async () => {
     let failRead: (fault: Error) => void
     const heldRead = new Promise((_, reject) => {
       failRead = reject
