@@ -10,7 +10,6 @@ const subfoldersOf = (parent) => [...new Set(files.flatMap((file) => new RegExp(
 
 /** Each page, with the folders whose subfolders it must name. */
 const GROUPS = {
-  'ARCHITECTURE.md': ['app', 'engine'],
   'app/README.md': ['app/_features'],
   'app/_editor/README.md': ['app/_editor'],
   'engine/adapters/README.md': ['engine/adapters'],
@@ -40,22 +39,33 @@ test('every path exists in the READMEs of the engine', () => {
   expect(pages.flatMap(pathsIn).filter(isMissing)).toEqual([])
 })
 
-test('every path exists in the columns of the map that are relative to a folder', () => {
-  const folders = ['engine/adapters/prisma', 'app/_server', 'app', 'engine/cli']
-  const rows = read('ARCHITECTURE.md')
-    .split('\n')
-    .map((line) => line.split('|').slice(4, -1))
-    .filter((cells) => cells.length === folders.length)
-  const paths = rows.flatMap((cells) =>
-    cells.flatMap((cell, column) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => `${folders[column]}/${name}`)),
-  )
-  expect(paths.length).toBeGreaterThan(50)
-  expect(paths.filter(isMissing)).toEqual([])
+/** Returns the paths in the tables of the map by subject. Each is written in full, and a folder ends with a slash. */
+function pathsOnMap() {
+  const [, map] = /^## Map by subject\n(.*?)^## /ms.exec(read('ARCHITECTURE.md'))
+  const rows = map.split('\n').filter((line) => line.startsWith('|'))
+  return rows.flatMap((row) => [...row.split('|')[2].matchAll(/`([^`]+)`/g)].map(([, mentioned]) => mentioned))
+}
+
+test('every path on the map exists', () => {
+  expect(pathsOnMap().filter(isMissing)).toEqual([])
+})
+
+test.each([
+  ['one level below engine/ or app/', /^(?:engine|app)\/[^/]+\//],
+  ['two levels below engine/ or app/_*', /^(?:engine\/|app\/_)[^/]+\/[^/]+\//],
+  ['of the kit', /^bricks\/kit\/[^/]+\//],
+])('the map has every folder %s', (_, pattern) => {
+  const sources = files.filter((file) => !file.includes('/__snapshots__/'))
+  const folders = [...new Set(sources.flatMap((file) => pattern.exec(file) ?? []))]
+  const paths = pathsOnMap()
+  const isOnMap = (folder) => paths.some((mentioned) => mentioned.startsWith(folder))
+  expect(folders.length).toBeGreaterThan(10)
+  expect(folders.filter((folder) => !isOnMap(folder))).toEqual([])
 })
 
 test('every path exists in the READMEs that ARCHITECTURE.md links to', () => {
   const pages = [...read('ARCHITECTURE.md').matchAll(/\]\(([^)]+\/README\.md)\)/g)].map(([, page]) => page)
-  expect(['ARCHITECTURE.md', ...pages]).toEqual(expect.arrayContaining(Object.keys(GROUPS)))
+  expect(pages).toEqual(expect.arrayContaining(Object.keys(GROUPS)))
   expect(pages.flatMap(pathsIn).length).toBeGreaterThan(50)
   expect(pages.flatMap(pathsIn).filter(isMissing)).toEqual([])
 })
