@@ -54,7 +54,7 @@ const config: NextConfig = {
   experimental: {
     // Turbopack merges the small chunks of each page and dynamic import into a file of its own, which copies the code that they share.
     // A chunk over `maxMergeChunkSize`, such as the compiler's, stays one shared file. A lower limit would make pages heavier, because small
-    // files compress badly. The sizes are those of unminified code.
+    // files compress badly. The sizes are those of unminified code. scripts/build/pack-chunks.mjs stores the copies only once.
     turbopackChunking: { requestCost: 1_000_000, minChunkSize: 200_000, maxMergeChunkSize: 40_000 },
     // With this on, every path of nested dynamic imports gets its own copy of the code at its end.
     turbopackClientSideNestedAsyncChunking: false,

@@ -4,6 +4,7 @@ import { buildSync } from 'esbuild'
 import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
 import { removePlaceholder } from './base-path/remove-placeholder.mjs'
 import { minifyBrowserChunks, minifyServerChunks } from './minify.mjs'
+import { packBrowserChunks } from './pack-chunks.mjs'
 
 // Next.js includes these for optimizing images and fonts on the server, which the app never does.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
@@ -42,6 +43,7 @@ export async function assembleWeb(root) {
     minifyServerChunks(path.join(staging, '.next/server/chunks')),
     minifyBrowserChunks(path.join(staging, '.next/static/chunks')),
   ])
+  packBrowserChunks(staging)
   addHttpPatch(root, staging)
   // This step must be last, because it records byte offsets in the files.
   removePlaceholder(staging)
@@ -61,7 +63,7 @@ function addHttpPatch(root, web) {
     target: 'node20.19',
   })
   const server = path.join(web, 'server.js')
-  const prelude = `import { loadScriptHashes, patchHttpServer } from './${HTTP_PATCH}'
-patchHttpServer('${BASE_PATH_PLACEHOLDER}', loadScriptHashes(import.meta.dirname));`
+  const prelude = `import { loadScriptHashes, openPackedChunks, patchHttpServer } from './${HTTP_PATCH}'
+patchHttpServer('${BASE_PATH_PLACEHOLDER}', loadScriptHashes(import.meta.dirname), openPackedChunks(import.meta.dirname));`
   writeFileSync(server, `${prelude}\n${readFileSync(server, 'utf8')}`)
 }

@@ -2,9 +2,11 @@
 // loading Next.js.
 import http from 'node:http'
 import type { ScriptHashes } from './content-policy'
+import { type PackedChunks, sendChunk } from './packed-chunks'
 import { setSecurityHeaders } from './security-headers'
 
 export { loadScriptHashes } from './content-policy'
+export { openPackedChunks } from './packed-chunks'
 
 declare global {
   /** The webhook fast path. The app registers it in app/_server/webhooks/fast-path.ts; it is a global because the app is a separate bundle. */
@@ -18,18 +20,20 @@ const WEBHOOK_PATH = /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/
 
 /**
  * Replaces `http.createServer`, because the standalone server of Next.js has no hook that runs before its own routing. For every request, the
- * patched server sets the security headers, responds with 404 outside the base path, and passes webhooks to the fast path once it is
- * registered. All other requests go to Next.js. Closing the server flushes the app’s buffers.
+ * patched server sets the security headers, responds with 404 outside the base path, serves the packed chunks, and passes webhooks to the
+ * fast path once it is registered. All other requests go to Next.js. Closing the server flushes the app’s buffers.
  * @param basePath empty when the app is served at the root
  */
-export function patchHttpServer(basePath: string, scriptHashes: ScriptHashes): void {
+export function patchHttpServer(basePath: string, scriptHashes: ScriptHashes, packedChunks: PackedChunks): void {
   function handle(request: http.IncomingMessage, response: http.ServerResponse, next: () => void): void {
     const [pathname = ''] = (request.url ?? '').split('?', 1)
     const isInside = basePath === '' || `${pathname}/`.startsWith(`${basePath}/`)
     const appPath = pathname.slice(basePath.length)
     setSecurityHeaders(request, response, isInside ? decodePath(appPath) || '/' : '', scriptHashes)
     const fastPath = globalThis.phatWebhookHandler
+    const readChunk = packedChunks.get(appPath)
     if (!isInside) respondOutsideBasePath(response, basePath)
+    else if (readChunk) void sendChunk(request, response, readChunk)
     else if (fastPath && request.method === 'POST' && WEBHOOK_PATH.test(appPath)) fastPath(request, response)
     else next()
   }

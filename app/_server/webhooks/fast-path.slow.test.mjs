@@ -19,7 +19,7 @@ let server
 let hook
 beforeAll(async () => {
   installation = await serveInstallation()
-  patchHttpServer('', () => [])
+  patchHttpServer('', () => [], new Map())
   // This server takes the place of Next.js.
   server = http.createServer((_, response) => response.end('a page'))
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
