@@ -99,7 +99,12 @@ test('a button keeps the focus when the draft for an earlier answer arrives', as
   await expect(demo).toBeVisible()
   await expect(button(draft, 'Open in the editor')).toBeFocused()
   await button(draft, '8 decimals assumed').click()
-  await page.route('**/api/v1/drafts', (route) => demo.focus().then(() => route.continue()), { times: 1 })
+  let requests = 0
+  await page.route('**/api/v1/drafts', async (route) => {
+    requests += 1
+    if (requests === 1) await demo.focus()
+    await route.continue()
+  })
   await button(draft, '6 decimals').click()
   await expect(draft.getByTestId('question')).toHaveCount(0)
   await expect(dry).toContainText('The dry run failed')

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test'
+import { blockRequests } from './block-requests.fixture'
 import { waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
@@ -37,13 +38,13 @@ test('a reload keeps a half-answered guide, its result, a draft and a first edit
 
   await test.step('the first edit of a template returns, although the server has not created the workflow', async () => {
     await page.goto('/w/new?template=eth-usd-demo')
-    await page.route('**/api/v1/workflows', (route) => route.abort())
+    const allowCreating = await blockRequests(page, '**/api/v1/workflows')
     await page.locator('.react-flow__node[data-id="deviation"]').click()
     const count = await cards.count()
     await page.keyboard.press('Delete')
     await expect(cards).toHaveCount(count - 1)
     await page.reload()
-    await page.unroute('**/api/v1/workflows')
+    allowCreating()
     await waitSaved(page)
     await expect(cards).toHaveCount(count - 1)
   })

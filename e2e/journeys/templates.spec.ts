@@ -3,6 +3,7 @@ import { promisify } from 'node:util'
 import { expect } from '@playwright/test'
 import type { OutsideBatch } from '../../app/_schemas'
 import { PHAT } from '../instance'
+import { blockRequests } from './block-requests.fixture'
 import { test } from './test.fixture'
 
 const run = promisify(execFile)
@@ -20,7 +21,7 @@ for (const file of KINDS.map((slug) => `${slug}.json`))
 
 test('a template is found by its purpose, says what it costs and needs, and runs without internet', async ({ page }) => {
   // The server never receives this form’s dry run, so it contacts no real source.
-  await page.route('**/api/v1/dry-runs', (route) => route.abort())
+  const allowDryRuns = await blockRequests(page, '**/api/v1/dry-runs')
   await page.goto('/templates')
   await page.getByRole('button', { name: 'Show all 19: Put a price on chain' }).click()
   await page.getByRole('link', { name: 'SOFR interest rate' }).click()
@@ -29,7 +30,7 @@ test('a template is found by its purpose, says what it costs and needs, and runs
   const cards = page.getByRole('list', { name: 'Templates' }).getByRole('listitem')
   const search = page.getByRole('searchbox', { name: 'Search templates' })
   await expect(page.getByRole('link', { name: 'ETH/USD demo feed', exact: true })).toBeVisible()
-  await page.unroute('**/api/v1/dry-runs')
+  allowDryRuns()
   await search.fill('reports on IPFS')
   await expect(cards).toHaveText([/Demo data.*Report on IPFS/, /Demo data.*Audit report/])
   await search.fill('upload')
