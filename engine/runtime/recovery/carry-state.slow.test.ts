@@ -3,22 +3,28 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
 import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
+import { openModelDatabase } from '../chaos/model/database.fixture'
 import { driveRun } from '../coordinator/drive'
+import { chainOf } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../member/counter.fixture'
 import { settleRun } from '../member/drive.fixture'
+import { CHAIN } from '../member/fake-deps.fixture'
+import { openAccount } from '../relayer/open-account'
 import { deploymentOfTask, loadVersion } from '../runs/load'
 import { handOver } from '../signer-sets/handover-loop'
 import { approvedBy, TWO_OF_THREE } from '../testing/approvers.fixture'
 import { bundleOf, deployGraph, termsOf } from '../testing/installation.fixture'
-import { ACCEPTING, placeReceiver } from '../testing/receivers.fixture'
+import { ACCEPTING, placeReceiver, revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { openHome } from '../use-cases/recovery/installations.fixture'
+import { invalidateCatchUp } from './catch-up'
 import { sendCopy } from './send-copy'
 
 const operators = testOperators('North', 'East', 'South', 'West')
 const onOperators = secondGeneration(operators)
 const carrying = { ...onOperators, carriesState: true as const }
+const MAY_STILL_CHANGE = { code: 'copy_incomplete', message: expect.stringContaining('whose last run may still change it') }
 let base: TestCoordinator
 beforeAll(async () => {
   base = await openCoordinator(undefined, { finalityLag: 3 })
@@ -72,7 +78,7 @@ test('operators go on from a call that began after the approvals and is in fligh
   await driveRun(deps, await deps.store.run(inFlight))
   expect(await deps.store.run(inFlight)).toMatchObject({ status: 'settling' })
   await engine.deploy(changeover)
-  await expect(sendCopies(id)).rejects.toMatchObject({ code: 'copy_incomplete' })
+  await expect(sendCopies(id)).rejects.toMatchObject(MAY_STILL_CHANGE)
   expect(await settleRun(base, inFlight)).toMatchObject({ status: 'settled' })
 
   const run = await settleRun(base, await startRun())
@@ -99,11 +105,50 @@ test('the state survives another upgrade before the first run, and a node takes 
   await expectCount(base, id, 3)
 })
 
+test('simulated workers have a state to carry, and operators who start afresh have none', async () => {
+  const id = await deployGraph(base.installation, counterGraph(base), 4, secondGeneration())
+  await expectCount(base, id, 1)
+  expect(await base.installation.engine.hasStateToCarry(id)).toBe(true)
+  await upgradeTo(base, id, counterGraph(base), onOperators)
+  expect(await base.installation.engine.hasStateToCarry(id)).toBe(false)
+})
+
+test('a copy does not carry the state while the last call of the simulated workers is undelivered', async () => {
+  const { installation } = base
+  const [graph, target] = [counterGraph(base, true), calling((await placeReceiver(installation, ACCEPTING)).address)]
+  const id = await deployGraph(installation, graph, 4, { ...secondGeneration(), ...target })
+  await runOnce(base, id)
+  await upgradeTo(base, id, graph, { ...secondGeneration(), ...calling((await placeReceiver(installation, revertingWith('No.'))).address) })
+  expect(await runOnce(base, id)).toMatchObject({ status: 'failed' })
+  await upgradeTo(base, id, graph, { ...carrying, ...target })
+  await expect(sendCopies(id)).rejects.toMatchObject(MAY_STILL_CHANGE)
+  expect(await installation.engine.hasStateToCarry(id)).toBe(true)
+})
+
+test('after a restore, a copy takes the nodes’ newer state instead of carrying the old one', async () => {
+  const { engine } = base.installation
+  // The nodes’ journals share the test’s database, but a restore must leave them alone.
+  const nodes = operators.map(({ address }) => address)
+  const database = await openModelDatabase(engine.settings.databaseUrl, nodes)
+  onTestFinished(() => database.close())
+  const id = await changeOverAtOne()
+  const [fromMs, backup] = [base.clock.nowMs(), await database.backUp()]
+  await expectCount(base, id, 2)
+  const gap = { fromMs, toMs: base.clock.nowMs(), terms: {} }
+  await database.restore(backup, gap)
+  invalidateCatchUp(base.deps, id)
+  await openAccount(base.deps, chainOf(base.deps, CHAIN))
+  expect(await engine.newestStateVersion(id)).toBe(1)
+  await sendCopy({ ...base.deps, gaps: [gap] }, id, { address: operators[0].address, features: [STATE_COPIES_FEATURE] })
+  expect([await engine.newestStateVersion(id), await engine.hasStateToCarry(id)]).toEqual([2, false])
+})
+
 // This test moves the nodes to another installation, so it comes last.
 test('nodes keep the state before their first run, so that a recovery finds it', async () => {
   const id = await changeOverAtOne()
   await vi.waitFor(() => base.installation.node?.finalize().then(() => handOver(base.deps, id, 2)), { timeout: 40_000 })
   await sendCopies(id)
+  expect(await base.installation.engine.hasStateToCarry(id)).toBe(false)
   const home = await openHome(base, operators, base.installation.owner)
   onTestFinished(() => home.close())
   await home.recover(id)
