@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { mkdirSync, rmdirSync } from 'node:fs'
 import path from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { numberToHex } from 'viem'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import safeExample from '@/bricks/safe-calls/example.json'
@@ -59,11 +60,11 @@ beforeEach(async () => {
 })
 
 /** Inserts a run whose id and act are made of its number. */
-async function insertRun(number: number, status: string, { isAgreed = true } = {}) {
+async function insertRun(number: number, status: string, { isAgreed = true, deploymentId = id } = {}) {
   const runId = numberToHex(number, { size: 32 })
   const times = { dueMs: 0, epoch: 0, createdMs: number }
   await database().run.create({
-    data: { ...times, id: runId, deploymentId: id, number, version: 1, triggerKey: `test-${number}`, input: {}, status, act: { number } },
+    data: { ...times, id: runId, deploymentId, number, version: 1, triggerKey: `test-${number}`, input: {}, status, act: { number } },
   })
   if (isAgreed) await database().agreement.create({ data: { runId, setHash: '', agreement: {}, createdMs: 0 } })
   return runId
@@ -242,6 +243,37 @@ describe('a deployment that pays from a Safe', () => {
       (await safeConsequencesOf(proposal, { before, after })).filter(({ cause }) => cause.includes('would pay the same items again'))
     expect(await repeatsOf(feed, similar)).toMatchObject([{ result: expect.stringContaining('The job “payouts”'), needsAcceptance: true }])
     expect([await repeatsOf(similar, feed), await repeatsOf(similar, similar)]).toEqual([[], []])
+  })
+
+  test('does not make a list of cached results wait for one missing symbol after another', async () => {
+    const db = database()
+    onTestFinished(async () => void (await db.settlement.deleteMany()))
+    const tokens = [0xa1, 0xa2].map((number) => numberToHex(number, { size: 20 }))
+    const runs = []
+    for (const [at, token] of tokens.entries()) {
+      const graph = payListGraph(served.source.origin, { ...payListSettings({ token }), job: token })
+      const runId = await insertRun(100 + at, 'settled', { deploymentId: await deployGraph(served, graph, 4, terms) })
+      // Only a run with a settlement asks for symbols. Without foreign keys, that needs no relayer’s account.
+      await db.$transaction([
+        db.$executeRaw`set local session_replication_role = replica`,
+        db.$executeRaw`insert into settlement
+          select ${runId}, 0, ${CHAIN}, '0x', ${at}::int, '0x', '0x', '0x', '{}', '0x', 'final', '0x', 1, '0x', 1, '1', true, 0, 0, 0`,
+      ])
+      runs.push({ id: runId, lastSeq: 1, endedMs: 5n })
+    }
+    // The tokens have no code, so their symbols are asked for again after half a minute.
+    const first = await findResultLines(db, runs)
+    vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000)
+    const asked = new Set()
+    let askedBeforeReply: unknown[] | undefined
+    vi.spyOn(installation().chains.get(CHAIN), 'tryCall').mockImplementation(async ({ to }) => {
+      asked.add(to)
+      await setImmediate()
+      askedBeforeReply ??= [...asked]
+      throw NODE_DOWN
+    })
+    expect(await findResultLines(db, runs)).toEqual(first)
+    expect(askedBeforeReply).toEqual(tokens)
   })
 
   test('has its grants checked again when test Safes are set up, although an earlier check is in progress', async () => {
