@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isTrialDue, isWorthTrying, trialBackoffMs, withFindings } from './source-trial'
+import { isTrialDue, isWorthTrying, trialBackoffMs, withFindings, withoutFindings } from './source-trial'
 import { fullestObservationOf } from './source-trial-job'
 
 const untried = { deciding: [], untried: ['A', 'B'], state: 'no-run' }
@@ -35,6 +35,17 @@ test.each([
   ['without a usable recording keeps an earlier trial', partial, null, partial],
 ])('an attempt %s', (_, known, found, expected) => {
   expect(withFindings(known, found)).toEqual(expected)
+})
+
+const [running, failed] = [{ state: 'running' }, { state: 'failed', code: 'server_busy' }]
+
+test.each([
+  ['a first attempt that is running', untried, running, { ...untried, ...running }],
+  ['a first attempt that has failed', untried, failed, { ...untried, ...failed }],
+  ['a repeat that is running', partial, running, partial],
+  ['a repeat that has failed', partial, failed, { ...partial, code: 'server_busy' }],
+])('what is known after %s', (_, known, attempt, expected) => {
+  expect(withoutFindings(known, attempt)).toEqual(expected)
 })
 
 test('a trial uses the counted observation in which most sources answered', async () => {

@@ -44,6 +44,13 @@ export function withFindings(known: Trial, found: z.output<typeof replySchema>):
   return { deciding, untried, state: found || known.state === 'tried' ? 'tried' : 'no-recording' }
 }
 
+/** A repeat keeps the state `tried` while it runs and if it fails, because any other one marks the checklist’s item as unchecked. */
+export const withoutFindings = (known: Trial, attempt: { state: 'running' } | { state: 'failed'; code: string }): Trial => ({
+  ...known,
+  ...attempt,
+  state: known.state === 'tried' ? 'tried' : attempt.state,
+})
+
 /** Returns which sources can move a version’s values alone. A complete trial is made once for each version and web process. */
 export async function readSourceTrial(deploymentId: string, version: number, bundle: Bundle): Promise<Trial> {
   const entry = entries.once(`${deploymentId} ${version} ${bundle.id}`, () => ({
@@ -74,14 +81,12 @@ async function runTrial(entry: Entry, runId: string): Promise<void> {
   const known = entry.trial
   entry.runId = runId
   entry.notBeforeMs = Number.POSITIVE_INFINITY
-  // A repeat keeps the state `tried`, because any other one marks the checklist’s item as unchecked.
-  const isRepeat = known.state === 'tried'
-  if (!isRepeat) entry.trial = { ...known, state: 'running' }
+  entry.trial = withoutFindings(known, { state: 'running' })
   try {
     const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
     entry.trial = withFindings(known, replySchema.parse(await reply.json()))
   } catch (error) {
-    entry.trial = { ...known, state: isRepeat ? 'tried' : 'failed', code: problemOf(error).code }
+    entry.trial = withoutFindings(known, { state: 'failed', code: problemOf(error).code })
   }
   entry.notBeforeMs = Date.now() + trialBackoffMs(entry.attempts++)
 }

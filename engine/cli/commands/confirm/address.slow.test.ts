@@ -121,12 +121,13 @@ test.each([
   expect(read).toThrow('ENOENT')
 })
 
-test('the SDK draws a feed, adds to it, and returns questions and refusals', async () => {
+test('the SDK draws a feed, adds to it, and returns questions, doubts and refusals', async () => {
   const options = { live: true, rpcUrls: [anvil.url] }
   const { workflow } = await confirmAddress({ chain, address: pools[0] }, {}, options)
   const rate = [{ chain, address: vault }, { select: [vault] }, { ...options, workflow }] as const
-  expect((await confirmAddress(...rate)).questions).toMatchObject([{ options: [{ choices: { lowerOfBoth: true } }] }])
+  expect(await confirmAddress(...rate)).toMatchObject({ ok: false, questions: [{ options: [{ choices: { lowerOfBoth: true } }] }] })
   const both = await confirmAddress(rate[0], { ...rate[1], lowerOfBoth: true }, rate[2])
+  expect(both.doubts).toContain('vWETH vault: A rate is not a market price. It stays up if the token loses its peg.')
   expect((await dryRun(both.workflow, { ...options, committee: 1 })).writes).toHaveLength(1)
   expect((await confirmAddress({ chain, address: factory }, {}, options)).reason.code).toBe('address_unsupported')
   expect((await confirmAddress({ chain, address: token })).reason.code).toBe('not_recorded')

@@ -1,36 +1,18 @@
-import { compact } from '@polkadot-api/substrate-bindings'
 import fc from 'fast-check'
-import { bytesToHex, concatHex, numberToHex } from 'viem'
 import { expect, test } from 'vitest'
-import { Fault } from '../../../../bricks/kit'
 import { LOCAL_SUBSTRATE_CHAIN as id } from '../../../../bricks/kit/chains/chain-id'
-import { assetHub } from '../../../../bricks/kit/substrate/asset-hub.fixture'
-import { encodeMark } from '../../../protocol/polkadot/feed-value'
 import { substrateDestination } from '../../destinations/substrate'
-import { scanSubstrate } from '../../fence/scan-substrate'
 import { isLost } from '../lost-call'
 import { targetReaderOf } from '../target-reader'
+import { BLOCK_MS, chainWithMarks, FINAL, markOf, runOf } from './marks.fixture'
 import { wasMarked } from './past-marks'
 
-const BLOCK_MS = 6_000
-const FINAL = 10_000
-const runOf = (number) => numberToHex(number, { size: 32 })
-const markOf = (number) => ({ run: runOf(number), observedAtMs: number * BLOCK_MS })
 const target = { chain: id, anchor: runOf(1), receiver: '0x00000007' }
 const report = { ...target, deployment: runOf(2), run: runOf(100), slot: 0, observedAt: 100 * BLOCK_MS, validUntil: 120 * BLOCK_MS }
 const loaded = { deployment: { id: report.deployment }, terms: { validityMs: 120_000 }, bundle: { digest: report.deployment } }
 
-/** A chain on which each mark is delivered in the block of its time, and whose node keeps the states from the block `oldest` on. */
-function depsOf(marks, oldest = 0) {
-  async function block(number) {
-    if (number < oldest) throw new Fault('block_pruned', 'State already discarded.', { remedy: '' })
-    return { number, hash: number, timeMs: number * BLOCK_MS }
-  }
-  async function storage(_, number) {
-    const mark = marks.findLast(({ observedAtMs }) => observedAtMs <= number * BLOCK_MS)
-    return mark ? concatHex([bytesToHex(compact.enc(40)), encodeMark(mark), `0x${'00'.repeat(17)}`]) : null
-  }
-  const chain = { block, blockHash: async () => null, storage, final: () => block(FINAL), runtimeAt: async () => ({ metadata: assetHub }) }
+function depsOf(marks, oldest) {
+  const chain = chainWithMarks(marks, oldest)
   return { chain, chains: new Map(), substrateChains: new Map([[id, chain]]), gaps: [{ fromMs: 500 * BLOCK_MS, toMs: 900 * BLOCK_MS }] }
 }
 
@@ -60,22 +42,4 @@ test.each([
   const run = { id: runOf(number), turn: 'active', triggerKey: 'message', dueMs: FINAL * BLOCK_MS }
   await substrateDestination.deliver(deps, { ...loaded, run }, [{ report: { ...report, payload: '0x' } }])
   expect(queued).toHaveLength(count)
-})
-
-test.each([
-  ['an archive node', 0, 'complete', [700, 701]],
-  ['a node that has pruned them', FINAL - 256, 'unsearchable', [701]],
-])('after a restore, the runs since the backup are searched on %s', async (_, oldest, result, found) => {
-  const unknown = []
-  const store = {
-    substrateAccount: async () => ({ pure: { address: target.anchor }, collection: 7 }),
-    withoutRecordedCalls: async (_, calls) => calls,
-    retryableCalls: async () => [],
-    run: async () => null,
-    addUnknownCalls: async (_, calls) => unknown.push(...calls.map(({ runId }) => runId)),
-    moveCallScans: async () => {},
-  }
-  const deps = { ...depsOf([50, 700, 701].map(markOf), oldest), store, clock: { nowMs: () => 0 } }
-  const cursor = { chain: id, block: null, searchedMs: 0, loaded: { ...loaded, terms: { ...loaded.terms, committee: { n: 4 } } } }
-  expect([await scanSubstrate(deps, deps.chain, cursor), unknown.sort()]).toEqual([result, found.map(runOf)])
 })
