@@ -8,11 +8,9 @@ import { expect, test } from 'vitest'
 const ALLOWED = {
   'app/_editor/save/merge-code.test.ts': 'Node.js cannot fail the download of a chunk, and another test file may have loaded it.',
   'app/_editor/state/lazy-compiler.test.ts': 'Test files share their modules, so only a spy shows whether this test loaded the compiler.',
-  'app/_server/queries/results/find-results.test.ts': 'Its replacement needs a chain whose replies can be delayed.',
   'engine/cli/enclave/enclaves.heavy.test.ts': 'The product cannot trust a test vendor, and the test changes the status of a quote.',
   'engine/runtime/coordinator/drive.test.ts': 'Its replacement needs a fixture that keeps the fence searching while the chain responds.',
   'engine/runtime/coordinator/resend-call.test.ts': 'Its replacement needs a receiver that stops running out of gas.',
-  'engine/runtime/recovery/send-copy.test.ts': 'Its replacement needs nodes whose state is newer than that of a restored database.',
 }
 
 const root = path.resolve(import.meta.dirname, '../..')
