@@ -45,6 +45,6 @@ test('a local chain of an earlier release gains the second anchor, the pool and 
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('only the first generation'))
 
   const upgraded = await start((url) => minerOf(url).setCode({ address: CREATE2_PROXY, bytecode: proxyCode }))
-  expect(upgraded).toEqual({ contracts: earlier.contracts, hasCode: [true, true], sent: 9 })
+  expect(upgraded).toEqual({ contracts: earlier.contracts, hasCode: [true, true], sent: 10 })
   expect(await start()).toEqual(upgraded)
 })
