@@ -91,6 +91,7 @@ describe('a brick added as a folder', () => {
     const after = hashes()
     const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter((file) => before[file] !== after[file]).sort()
     expect(changed).toEqual([
+      'app/_editor/palette/next-bricks.gen.ts',
       'app/_graph/marks/icons.gen.ts',
       'bricks/README.md',
       'bricks/index.ts',
