@@ -1,19 +1,25 @@
 // These tests call one phase of a stored run at a time, to reach the states between two phases.
 
-import { afterAll, describe, expect, test } from 'vitest'
+import { createWalletClient, http } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import { workflowOf } from '../../protocol/delivery/workflows.fixture'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
+import { encodeSettle } from '../../protocol/settle/encode'
 import { chainOf } from '../deps'
 import { invalidateFence } from '../fence/read-fence'
 import { calling, counterGraph, runOnce, upgradeTo } from '../member/counter.fixture'
 import { drawnRun, settleRun } from '../member/drive.fixture'
+import { isKeptOnChain } from '../relayer/check-delivery'
 import { invalidateBudgets } from '../runs/budget'
 import { finishIfSettled } from '../runs/finish'
 import { withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import { ensureTargetReady } from '../signer-sets/ensure-target'
 import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { placeReceiver, revertingWith } from '../testing/receivers.fixture'
+import { chainKeys, minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
 import { idOf, NODE_DOWN, resultOrCode } from '../testing/stand-ins.fixture'
 import { adoptDeliveries } from './adopt-delivery'
@@ -63,16 +69,41 @@ async function agreeOnCall(options) {
   return { loaded: await observe(deps, drawn, task), task }
 }
 
-async function raiseFence({ deployment }) {
+async function raiseFence({ deployment }, engine = deps) {
   await query(
     `insert into unknown_call (deployment_id, chain, run_id, slot, receiver, hash, time_ms, delivered, summary, status, updated_ms)
       values ($1, $2, $3, 0, '', '', 1, true, '', 'open', 1)`,
     [deployment.id, CHAIN, idOf(1)],
   )
-  invalidateFence(deps, deployment.id)
+  invalidateFence(engine, deployment.id)
+}
+
+/** Has an outsider submit a signed call while its receiver reverts, so that the anchor keeps it for a redelivery. */
+async function haveAnchorKeep({ run }, signed) {
+  const { anchor, receiver, report, payload, slot } = signed
+  const { url } = installation.anvil
+  const signers = run.prepared.committee.members.map(({ address }) => address)
+  const attestations = (await store.attestations(run.id)).filter((one) => one.slot === slot)
+  const signatures = attestations.map(({ worker, signature }) => ({ signer: worker, signature }))
+  const outsider = createWalletClient({ account: privateKeyToAccount(chainKeys.deployer), transport: http(url) })
+  await minerOf(url).setCode({ address: receiver, bytecode: revertingWith('paused') })
+  await outsider.sendTransaction({ to: anchor, data: encodeSettle({ report, payload, signers, signatures }), gas: 2_000_000n, chain: null })
+  await expect.poll(() => pass(0).then(() => isKeptOnChain(chainOf(deps, CHAIN), signed))).toBe(true)
+  await minerOf(url).setCode({ address: receiver, bytecode: LOGGING })
 }
 
 describe('a run that has not started', () => {
+  test('waits until the chain has been searched after a restore', async () => {
+    const { run } = await startCall()
+    const gaps = [{ fromMs: clock.nowMs() - 1_000, toMs: clock.nowMs(), terms: {} }]
+    // The search cannot end while an RPC node is behind.
+    await driveRun({ ...deps, gaps, findBehind: async () => ['node'] }, { ...run, note: 'It is late.' })
+    const reason = 'It is late. The run waits until the chain has been searched for the calls since the restored backup.'
+    expect(await store.run(run.id)).toMatchObject({ status: 'due', waitsFor: 'precondition', reason, prepared: null })
+    await driveRun({ ...deps, gaps }, await store.run(run.id))
+    expect(await store.run(run.id)).toMatchObject({ status: 'settling', waitsFor: null })
+  })
+
   test('keeps its note when it is postponed, and shows only what it waits for now', async () => {
     const loaded = await startCall()
     const run = { ...loaded.run, note: 'It is late.', reason: 'It is late. The run waits until the chain responds.' }
@@ -175,6 +206,29 @@ describe('a run that has an agreement', () => {
     expect(await checkUndelivered(deps, await load(loaded.run.id), [slot])).toMatchObject({ events: [], isWaiting: true })
   })
 
+  const OUT_OF_GAS = { sent: false, code: 'delivery_out_of_gas', revert: { kind: 'out_of_gas' } }
+
+  test.each([
+    ['is sent again if later runs wait for it', {}, ['run.reopened']],
+    ['is left to the owner if no run waits for it', { counts: false }, []],
+    ['is left to the owner if it was mined', { failure: { ...OUT_OF_GAS, sent: true } }, []],
+    ['is left to the owner if the anchor keeps it, because a redelivery can get more gas', { isKept: true }, []],
+    ['is redelivered if it has only reverted', { isKept: true, failure: { sent: false, code: 'delivery_reverted' } }, ['run.reopened']],
+  ])('has a failed call that would now succeed, which %s', async (_, { counts = true, isKept, failure = OUT_OF_GAS }, expected) => {
+    const { loaded, task } = await agreeOnCall({ counts })
+    // The fence is up while the call is signed, so that it is not sent.
+    await raiseFence(loaded)
+    await attest(deps, loaded, task, false)
+    await query('delete from unknown_call where deployment_id = $1', [loaded.deployment.id])
+    const [report] = (await outcomeOf(deps, loaded)).reports
+    // A first attempt has registered the committee.
+    const register = () => ensureTargetReady(deps, loaded, 'write', loaded.run.prepared.targets.write[0])
+    await vi.waitFor(() => pass(0).then(register), { timeout: 40_000 })
+    if (isKept) await haveAnchorKeep(loaded, report)
+    const { events, ...findings } = await checkUndelivered(deps, await load(loaded.run.id), [{ state: 'failed', report, failure }])
+    expect([events.map(({ type }) => type), findings]).toEqual([expected, { isWaiting: false, isIncomplete: false }])
+  })
+
   test('adopts its state if another call has taken its slot, but not if that call has only failed', async () => {
     const { loaded } = await agreeOnCall({ counts: true })
     const [report] = (await outcomeOf(deps, loaded)).reports
@@ -216,8 +270,8 @@ describe('a run that has an agreement', () => {
 })
 
 describe('the first run of a queue', () => {
-  async function openHead() {
-    const queue = await openOrders([])
+  async function openHead(options) {
+    const queue = await openOrders([], options)
     await queue.send(1)
     await store.advanceQueues(clock.nowMs())
     const [{ id }] = await queue.runs()
@@ -241,6 +295,21 @@ describe('the first run of a queue', () => {
     await store.saveGasBudget({ chain: CHAIN, kind: 'deployment', subject: id, weiPerDay: 0n }, clock.nowMs())
     invalidateBudgets(deps)
     expect(await admit()).toMatchObject(waitsUntil('the gas budget allows it'))
+  })
+
+  test('starts once its queue has let it through, although the fence has gone up since', async () => {
+    const { id, run } = await openHead({ graph: rowGraph(pay) })
+    const chain = chainOf(deps, CHAIN)
+    let raising: Promise<void> | undefined
+    // The queue asks for the relayer’s balance after it has found the fence down.
+    async function balanceWei(...args) {
+      raising ??= raiseFence({ deployment: { id } }, watched)
+      await raising
+      return chain.balanceWei(...args)
+    }
+    const watched = { ...deps, chains: new Map([[CHAIN, { ...chain, balanceWei }]]) }
+    await driveRun(watched, run)
+    expect(await store.run(run.id)).toMatchObject({ status: 'cancelled' })
   })
 
   test('is skipped if a new version has another trigger', async () => {
