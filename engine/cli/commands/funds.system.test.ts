@@ -68,6 +68,15 @@ test('lists the accounts with what they hold', async () => {
   expect(printed[0]).toMatch(new RegExp(`^Local chain \\(eip155:31337\\)\n  relayer   ${relayer}  2\n  deployer  0x\\w{40}  [\\d.]+$`, 'i'))
 })
 
+test('says how much to send to a relayer that is short, as text and as JSON', async () => {
+  await fundLocal(installation.anvil.url, relayer, 1n)
+  await main(['funds', '--json'])
+  const { estimates } = JSON.parse(printed[0])
+  expect(estimates).toMatchObject([{ chain: 'eip155:31337', toSend: expect.stringMatching(/^[\d.]+$/) }])
+  await main(['funds'])
+  expect(printed[1]).toMatch(new RegExp(`\n\nLocal chain: .*Send [\\d.]+ test ETH to the relayer ${relayer} on Local chain`, 'i'))
+})
+
 test('sends nothing without --yes', async () => {
   expect(await withdraw('0.5', '--chain', 'local CHAIN')).toBe(EXIT.ok)
   expect(printed[0]).toMatch(/^This would send 0.5 from .*\nNothing was sent/)

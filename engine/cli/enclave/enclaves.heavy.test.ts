@@ -8,7 +8,7 @@ import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { bricks } from '../../../bricks'
 import { serveCollateral, serveGuestAgent } from '../../adapters/intel/services.fixture'
 import { createTestVendor, TEST_POLICY } from '../../adapters/intel/test-vendor.fixture'
-import * as verifier from '../../adapters/intel/verify-quote'
+import { trustRoot } from '../../adapters/intel/trust-root.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { QUOTES_NOT_CHECKED } from '../../analysis/dry-run/verify/quotes'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
@@ -42,8 +42,7 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   }
   // The test’s process trusts the vendor. The product has no way to do that.
   const vendor = createTestVendor(Date.now())
-  const verifyQuote = verifier.createQuoteVerifier(vendor.root)
-  const trust = vi.spyOn(verifier, 'createQuoteVerifier').mockReturnValue(verifyQuote)
+  const library = trustRoot(vendor.root)
   const socket = path.join(folder, 'agent.sock')
   const [agent, service] = await Promise.all([serveGuestAgent(socket, vendor.quote), serveCollateral(() => vendor.collateral)])
   vi.stubEnv('PHAT_COLLATERAL_URL', service.origin)
@@ -154,7 +153,9 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   swapped = (await claims())[0]
   expect((await deploy('--dry-run')).fault).toMatchObject({ code: 'enclave_key', message: expect.stringContaining('3 of 4') })
   swapped = undefined
-  trust.mockReturnValue((...args) => ({ ...verifyQuote(...args), status: 'OutOfDate' }))
+  // Intel now rates every machine as outdated.
+  const verify = library.getMockImplementation()
+  library.mockImplementation((...args) => ({ ...verify(...args), status: 'OutOfDate' }))
   expect((await deploy('--dry-run', ...policy)).fault).toMatchObject({
     code: 'enclave_outdated',
     remedy: expect.stringMatching(/^Keep the old nodes running.*all outdated operators in one version/),
@@ -167,7 +168,7 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
   expect((await deploy('--dry-run', '--enclave', 'off')).changes).toContainEqual(
     expect.objectContaining({ subject: 'enclaves', after: null }),
   )
-  trust.mockReturnValue(verifyQuote)
+  library.mockImplementation(verify)
 
   const otherKey = save('other.key', seededKey('owner').slice(2))
   await main(['deployments', 'replace-owner', deployment.id, '--key-file', otherKey, '--from', file, '--out', `${file}.out`, '--json'])
