@@ -51,10 +51,15 @@ let keyFile: string
 let safe: TestSafe
 let store: Store
 
+/** The operations that the command has requested. */
+const operations: string[] = []
 beforeAll(async () => {
   team = await serveTeam()
   store = createStore(team.settings.databaseUrl, { connections: 1 })
-  api = await serveApi((_, reply) => reply())
+  api = await serveApi((operation, reply) => {
+    operations.push(operation)
+    return reply()
+  })
   keyFile = fileOf('owner.key', seededKey('safe owner').slice(2))
 }, 180_000)
 beforeEach(async () => {
@@ -306,13 +311,14 @@ test('wrong decimals stop a deploy and an upgrade, and so does a change that can
   const { tryCall } = chainOf()
   const reads = vi.spyOn(chainOf(), 'tryCall')
   // Only the quote is misled, so the act is signed and sent.
-  const sent = vi.spyOn(installation(), 'deploy')
+  operations.length = 0
+  const isSent = () => operations.includes('upgradeDeployment')
   const DECIMALS = toFunctionSelector('decimals()')
   reads.mockImplementation(async (call) =>
-    call.data === DECIMALS && sent.mock.calls.length === 0 ? { ok: true, data: toHex(8, { size: 32 }) } : tryCall(call),
+    call.data === DECIMALS && !isSent() ? { ok: true, data: toHex(8, { size: 32 }) } : tryCall(call),
   )
   expect(await tryDeploy('Scaled', scaled(8))).toMatchObject(refused(/Brick “pay”: .*10\^2 times too large/))
-  expect(sent).toHaveBeenCalledOnce()
+  expect(isSent()).toBe(true)
 
   const check = (next: Graph, running?: Graph) =>
     checkTokenDecimals({ chains: installation().chains, catalogue }, bundleOf(next), running && bundleOf(running))

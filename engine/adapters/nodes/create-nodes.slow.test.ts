@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { createOwner } from '../../runtime/testing/installation.fixture'
 import { testKey } from '../../runtime/testing/saved-chain.fixture'
 import { connect } from '../prisma/connect'
+import { withQuery } from '../prisma/safeguards/query'
 import { signerOf } from '../vault/keys'
 import type { NodeAnswer } from './client'
 import { HASH, INSTANCE, observationBy, openTransport, SIGNATURE, TIME_LIMIT_MS, taskFor } from './transport.fixture'
@@ -206,9 +207,12 @@ test('only the owner’s own act on the deployment raises its nonce', async () =
       owner.sign(act),
     ].map((newestAct) => ({ ...fault('task_refused'), newestAct }))
   })
-  const raiseNonce = vi.spyOn(transport.store, 'raiseNonce')
-  for (let answer = 0; answer < 5; answer++) await expect(nodes.observe(task)).rejects.toMatchObject({ code: 'task_refused' })
-  expect(raiseNonce).toHaveBeenCalledExactlyOnceWith(owner.key, 10)
+  const raised = []
+  for (let answer = 0; answer < 5; answer++) {
+    await expect(nodes.observe(task)).rejects.toMatchObject({ code: 'task_refused' })
+    raised.push(await withQuery(transport.databaseUrl, (query) => query('select key, min_nonce::int from owner where min_nonce > 0')))
+  }
+  expect(raised).toEqual([[], [], [], [], [{ key: owner.key, min_nonce: 10 }]])
 })
 
 test('expired tasks are pruned', async () => {

@@ -1,3 +1,4 @@
+import type { Hex } from 'viem'
 import { bricks } from '../../../bricks'
 import { FEATURES } from '../../protocol/deploy/features'
 import {
@@ -41,4 +42,14 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())
     await store.recordPoll({ address: operator.address, about, signedMs: 1, atMs: Date.now(), maxGapMs: 0 })
   }
+}
+
+/** Records a poll in which a ready operator’s node lacks a feature, as an earlier release does. The returned function upgrades it again. */
+export async function downgradeNode(store: Store, address: Hex, feature: string): Promise<() => Promise<unknown>> {
+  const about = (await store.operator(address))?.about
+  if (!about) throw new Error(`The node of ${address} has never polled.`)
+  const poll = (features: typeof about.features) =>
+    store.recordPoll({ address, about: { ...about, features }, signedMs: Date.now(), atMs: Date.now(), maxGapMs: 0 })
+  await poll(about.features?.filter((name) => name !== feature))
+  return () => poll(about.features)
 }

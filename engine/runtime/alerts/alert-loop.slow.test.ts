@@ -158,12 +158,17 @@ test('the web app alerts once after three minutes without an engine, and the ret
   }
   // An engine, an outage of the database and a restored copy’s hold each restart the count.
   await standBy(3)
-  vi.spyOn(store, 'engines').mockResolvedValueOnce(1)
-  await standBy(4)
+  const engine = await store.join()
+  await standBy(1).finally(() => engine.close())
+  await expect.poll(() => store.engines()).toBe(0)
+  await standBy(3)
   vi.spyOn(store, 'engines').mockRejectedValueOnce(new Error('The database is down.'))
   await standBy(4)
-  vi.spyOn(store, 'lastRestore').mockResolvedValueOnce({ backupMs: 0, restoredMs: nowMs, state: 'held' })
-  await standBy(4)
+  const held = { backupMs: 0, restoredMs: nowMs, state: 'held' }
+  await client.query(`insert into instance (id, roster_seed, roster_size, created_ms, restore) values ('', '', 1, 0, $1)`, [held])
+  await standBy(1)
+  await client.query('delete from instance')
+  await standBy(3)
   expect(told).toEqual([])
   await standBy(1)
   expect(told).toMatchObject([{ message: expect.stringContaining('No engine is running') }])
@@ -715,8 +720,7 @@ test('a live deployment alerts once about an overdue backup, unless that is waiv
   const messages = () => told.map(({ message }) => message).filter((message) => message.includes('backup'))
   for (const minutes of [1, DAY]) await look(minutes)
   expect(messages()).toEqual([expect.stringMatching(/^Alert.*No backup is recorded.* phat backup phat-[\dT-]+\.backup\n/s)])
-  const backupMs = nowMs
-  vi.spyOn(store, 'safeguards').mockResolvedValue({ backupMs, monitor: null })
+  await client.query(`insert into instance (id, roster_seed, roster_size, created_ms, backup_ms) values ('', '', 1, 0, $1)`, [nowMs])
   await look()
   expect(messages()).toEqual([expect.anything(), expect.stringMatching(/^Recovered/)])
 

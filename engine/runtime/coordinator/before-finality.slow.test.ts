@@ -3,6 +3,7 @@
 import { zeroAddress } from 'viem'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
+import { downgradeNode } from '../../adapters/nodes/ready-operators.fixture'
 import { openChains } from '../../host/start/open-chains'
 import { PENDING_WRITES_FEATURE } from '../../protocol/deploy/node-features'
 import { chainOf } from '../deps'
@@ -97,15 +98,10 @@ test('a call lets the feed beside it go on, and is made once', async () => {
 
 test('a feed waits for finality only while fewer than a quorum of its nodes are upgraded', async () => {
   const feed = await open(polled(rowGraph(sum, feedWrite)), secondGeneration(OPERATORS))
-  const { operator } = deps.store
-  const old = new Set([OPERATORS[0].address])
-  vi.spyOn(deps.store, 'operator').mockImplementation(async (address) => {
-    const { about, ...node } = await operator(address)
-    return { ...node, about: { ...about, features: about.features.filter((name) => name !== PENDING_WRITES_FEATURE || !old.has(address)) } }
-  })
+  await downgradeNode(deps.store, OPERATORS[0].address, PENDING_WRITES_FEATURE)
   await feed.move(1)
   await feed.shows(1)
-  old.add(OPERATORS[1].address)
+  await downgradeNode(deps.store, OPERATORS[1].address, PENDING_WRITES_FEATURE)
   await pressRun(installation, feed.id)
   await feed.shows(1, 2)
   expect((await feed.runs()).map(({ letsNextStart }) => letsNextStart)).toEqual([true, false])

@@ -2,7 +2,7 @@ import { type Hex, zeroAddress } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import { createTestVendor, TEST_POLICY } from '../../adapters/intel/test-vendor.fixture'
-import { createQuoteVerifier } from '../../adapters/intel/verify-quote'
+import { trustRoot } from '../../adapters/intel/trust-root.fixture'
 import { signerOf } from '../../adapters/vault/keys'
 import { acceptanceDigest } from '../../protocol/attest/acceptance'
 import { signObservation } from '../../protocol/observe/witness'
@@ -131,22 +131,26 @@ test('the installation responds to a webhook’s caller with what the operators 
 test('under an enclave policy, only nodes with valid quotes are asked to sign, and a run waits for their collateral', async () => {
   const { deps, installation } = coordinator
   const vendor = createTestVendor(Date.now())
-  vi.spyOn(deps, 'loadQuoteVerifier').mockResolvedValue(createQuoteVerifier(vendor.root))
+  trustRoot(vendor.root)
+  const { store } = deps
+  const claimAs = (address: Hex, quoted: Hex) => store.saveEnclaveClaim(address, vendor.claim(quoted), deps.clock.nowMs())
+  async function saveCollateral() {
+    for (const due of await store.dueEnclaveClaims(Number.MAX_SAFE_INTEGER, 4))
+      await store.saveCollateral(due, { collateral: vendor.collateral })
+  }
   const nodes = operators.map((operator) => vi.spyOn(coordinator.startNode(operator), 'attest'))
-  let invalid = operators.slice(0, 1)
-  const asked = new Set<Hex>()
-  vi.spyOn(deps.store, 'enclaveClaims').mockImplementation(async ([operator]) => {
-    const claim = vendor.claim(invalid.some(({ address }) => address === operator) ? zeroAddress : operator)
-    const collateral = asked.has(operator) ? vendor.collateral : null
-    asked.add(operator)
-    return [{ operator, claim, collateral }]
-  })
   const terms = { ...secondGeneration(operators, { controller: faulty.address }), enclave: TEST_POLICY }
   const id = await deployGraph(installation, feedGraph(installation.source.origin), 4, terms)
-  expect(await runOnce(coordinator, id)).toMatchObject({ status: 'settled' })
+  for (const [at, { address }] of operators.entries()) await claimAs(address, at === 0 ? zeroAddress : address)
+  const reads = vi.spyOn(store, 'enclaveClaims')
+  const run = runOnce(coordinator, id)
+  // The collateral arrives only after the run has found each claim without it.
+  await expect.poll(() => reads.mock.settledResults.filter(({ type }) => type === 'fulfilled').length).toBeGreaterThanOrEqual(4)
+  await saveCollateral()
+  expect(await run).toMatchObject({ status: 'settled' })
   expect(nodes.map(({ mock }) => mock.calls.length)).toEqual([0, 1, 1, 1])
 
-  invalid = operators.slice(0, 2)
+  await claimAs(operators[1].address, zeroAddress).then(saveCollateral)
   expect(await runOnce(coordinator, id)).toMatchObject({
     status: 'failed',
     reason: expect.stringMatching(/^The quote is for another node.*2 of 4 members attested/),

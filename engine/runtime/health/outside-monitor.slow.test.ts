@@ -22,14 +22,15 @@ async function setUp() {
   await once(server, 'listening')
   const database = await createTestDatabase()
   const store = createStore(database.url, { connections: 2 })
+  const engine = await store.join()
   onTestFinished(async () => {
     server.close()
+    await engine.close()
     await store.close()
     await database.drop()
   })
   const clock = createManualClock(Date.now())
   await store.saveInstance({ id: 'here', rosterSeed: '0x00', rosterSize: 1 }, 0)
-  vi.spyOn(store, 'engines').mockResolvedValue(1)
   const deps = {
     store,
     clock,

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { connect } from '../../adapters/prisma/connect'
 import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
 import { createStore } from '../../adapters/prisma/store'
@@ -14,7 +14,7 @@ test('runs are pruned after 30 days or as an admin sets; an environment variable
   const database = await createTestDatabase()
   const store = createStore(database.url, { connections: 2 })
   const client = await connect(database.url)
-  const whole = async () => (await client.query<{ n: number }>('select count(*)::int as n from run where cleared_ms is null')).rows[0]?.n
+  const whole = async () => (await client.query(`select from run where status = 'settled' and cleared_ms is null`)).rowCount
   // Pruning starts an hour after the loop does, and runs are a day apart: the few hours that pass move no run across a limit.
   const clock = createManualClock(nowMs - 12 * HOUR_MS)
   const deps = { store, clock, log: (line: string) => expect(line).toBe('') }
@@ -37,12 +37,13 @@ test('runs are pruned after 30 days or as an admin sets; an environment variable
     expect(await signatures()).toBe(2)
     await store.saveRetention({ days: null, runs: 10 })
     // A burst of runs holds back every batch, but not for ever.
-    const waitingRuns = vi.spyOn(store, 'countWaitingRuns').mockResolvedValue(20)
+    const burst = await addSettledRuns(client, { name: 'burst', count: 20, nowMs, stepMs: 1 })
+    await client.query(`update run set status = 'due', ended_ms = null where deployment_id = $1`, [burst])
     await clock.advance(4 * MINUTE_MS)
     expect(await whole()).toBe(30)
     await clock.advance(3 * MINUTE_MS)
     expect(await whole()).toBe(10)
-    waitingRuns.mockRestore()
+    await client.query(`update run set status = 'skipped', ended_ms = created_ms where deployment_id = $1`, [burst])
     await clearing.stop()
 
     await store.saveRetention({ days: 5, runs: null })

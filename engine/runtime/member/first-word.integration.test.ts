@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { DAY_MS } from '../../../bricks/kit/time/day'
+import { pruneJournal } from '../maintenance/retention'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { deployMinutely, minuteOf, prepareRun, tasksOf } from './drive.fixture'
 
@@ -8,7 +10,7 @@ beforeEach(async () => {
 })
 afterEach(() => coordinator.close())
 
-test('a member answers a repeated request with its first observation, also after a restart', async () => {
+test('a member answers a repeated request with its first observation, also after a restart, and refuses it once that is pruned', async () => {
   const { installation, deps, members } = coordinator
   const [task] = await tasksOf(deps, await prepareRun(coordinator, await deployMinutely(coordinator, 4)))
   if (!task) throw new Error('The run has no member.')
@@ -16,6 +18,10 @@ test('a member answers a repeated request with its first observation, also after
   installation.setPrice('2050.5')
   expect(await members.observe(task)).toEqual(first)
   expect(await coordinator.restart().observe(task)).toEqual(first)
+  const atMs = deps.clock.nowMs()
+  await deps.store.advance({ run: task.run.id, from: ['due', 'observing'], to: 'failed', atMs, endedMs: atMs })
+  await pruneJournal(deps.store, atMs + 1.5 * DAY_MS)
+  await expect(coordinator.restart().observe(task)).rejects.toThrow('observed the run long ago, and does not observe a run twice')
 })
 
 test('a member refuses a paused deployment, and refuses older acts once it has seen the pause', async () => {

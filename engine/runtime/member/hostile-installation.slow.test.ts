@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { withQuery } from '../../adapters/prisma/safeguards/query'
 import { openVault } from '../../adapters/vault'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { HandoverTask, MemberTask, Nodes, Signer } from '../../interfaces'
@@ -112,7 +113,10 @@ describe('a node', () => {
   test('is sent none of the installation’s secrets, and refuses a deployment of simulated workers', async () => {
     const { installation, deps } = coordinator
     const observe = vi.spyOn(deps.nodes, 'observe')
-    vi.spyOn(deps.store, 'workerFaults').mockResolvedValue({ text: '{}', code: 'code' })
+    await deps.store.saveWorkerFaults({ text: '{}', code: 'code' })
+    onTestFinished(async () => {
+      await withQuery(installation.settings.databaseUrl, (query) => query('update instance set worker_faults = null'))
+    })
     await runOnce(coordinator, await deploy())
     expect(observe.mock.calls[0][0]).toMatchObject({ secrets: [], faults: null })
     const simulated = await taskOf(await deployGraph(installation, graph(), 4, secondGeneration()))

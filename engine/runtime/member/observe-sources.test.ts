@@ -16,11 +16,16 @@ const replying = (body) => ({ request: vi.fn(async () => ({ status: 200, headers
 const PRICE = '{"price":"2000"}'
 
 test('a node sends its requests through its policy’s limits for the owner', async () => {
-  const [deps, limited] = [{ ...nodeDeps(), http: replying(PRICE) }, replying(PRICE)]
-  const limitRequests = vi.spyOn(deps.node, 'limitRequests').mockReturnValue(limited)
+  const deps = { ...nodeDeps(), http: replying(PRICE) }
+  const charged = []
+  deps.node.limitRequests = (http, owner) => ({
+    request(request) {
+      charged.push(owner)
+      return http.request(request)
+    },
+  })
   await observeAsMember(task, deps)
-  expect(limitRequests).toHaveBeenCalledWith(deps.http, OWNER)
-  expect([deps.http, limited].map(({ request }) => request.mock.calls.length)).toEqual([0, 1])
+  expect([charged, deps.http.request.mock.calls.length]).toEqual([[OWNER], 1])
 })
 
 test('simulated workers send a secret only to its hosts, and take the secrets from each task', async () => {

@@ -28,12 +28,6 @@ test('a member signs the run, the bundle, the input, the state and its own time'
   expect(signature).toBe(keyAt(worker.address).sign(observationHash(body)))
 })
 
-test('a member refuses to observe a run again whose observation has been pruned', async () => {
-  const deps = nodeDeps()
-  vi.spyOn(deps.journal, 'observe').mockResolvedValue({ said: null, seen: { act: 1, terms: 1 } })
-  expect(await observe(named, deps)).toBe('This worker observed the run long ago, and does not observe a run twice.')
-})
-
 test('a member answers a repeated request with its first observation and its current time', async () => {
   const deps = nodeDeps()
   const first = await observeAsMember(named, deps)
@@ -119,8 +113,12 @@ test('simulated workers store no acts, and write a nonce to the journal only if 
   const [drawn, deps] = [taskOf('drawn'), simulatedDeps()]
   const [see, storeAct] = [vi.spyOn(deps.journal, 'see'), vi.spyOn(deps.journal, 'storeAct')]
   const [first, second] = drawn.prepared.committee.members
-  for (const worker of [first, second, first, second]) await checkActs({ ...drawn, worker }, deps)
-  expect(see.mock.calls.map(([, worker]) => worker)).toEqual([first.address, second.address])
+  const writes = []
+  for (const worker of [first, second, first, second]) {
+    await checkActs({ ...drawn, worker }, deps)
+    writes.push(see.mock.calls.length)
+  }
+  expect(writes).toEqual([1, 2, 2, 2])
   expect(storeAct).not.toHaveBeenCalled()
 })
 

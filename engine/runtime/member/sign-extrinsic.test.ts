@@ -1,10 +1,11 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { assetHub } from '../../../bricks/kit/substrate/asset-hub.fixture'
 import { accountOfKey, multisigOf, publicKeyOf } from '../../protocol/polkadot/accounts'
 import { prepareExtrinsic } from '../../protocol/polkadot/extrinsic'
 import { callOfIntent } from '../../protocol/polkadot/intent-call'
 import { callOfStep } from '../../protocol/polkadot/step-call'
-import { ACCEPTED, admitNothing, keyAt, NOT_ADMITTED, nodeDeps, OPERATORS, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
+import { ACCEPTED, keyAt, nodeDeps, OPERATORS, simulatedDeps, verdictOf, word } from './fake-deps.fixture'
+import { admitNoTerms, unpinned } from './policy.fixture'
 import { signExtrinsicAsMember } from './sign-extrinsic'
 import { feedBundle, taskOf, termsOf } from './task.fixture'
 
@@ -78,9 +79,8 @@ test('only a simulated worker gives its balance away', async () => {
 
 test('a node signs no extrinsic that its policy does not admit', async () => {
   const deps = withHub()
-  const admit = vi.spyOn(deps.node, 'admit').mockImplementation(admitNothing)
-  expect(await sign(taskWith({}), deps)).toBe(NOT_ADMITTED)
-  expect(admit).toHaveBeenCalledWith({ deployment: named.deployment, terms: termsOf(named) })
+  deps.node.admit = admitNoTerms
+  expect(await sign(taskWith({}), deps)).toBe(unpinned(termsOf(named)))
 })
 
 test('a member waits up to 8 s for its own node to finalize the block, and then asks for a retry', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import cron from '../../../bricks/cron'
 import { DAY_MS } from '../../../bricks/kit/time/day'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
@@ -9,12 +9,10 @@ import { catalogueOf } from '../../workflow/compile/resolve'
 import {
   ACCEPTED,
   addressesOf,
-  admitNothing,
   anchorWith,
   CHAIN,
   INSTANCE,
   keyAt,
-  NOT_ADMITTED,
   NOW_MS,
   nodeDeps,
   OPERATORS,
@@ -23,6 +21,7 @@ import {
   verdictOf,
   word,
 } from './fake-deps.fixture'
+import { admitNoTerms, unpinned } from './policy.fixture'
 import { acceptAsOperator, signHandoverAsMember } from './sign-handover'
 import { feedBundle, payoutBundle, taskOf, termsOf, upgradeOf } from './task.fixture'
 
@@ -134,9 +133,8 @@ describe('a handover to named operators', () => {
 
   test('is refused if the node’s policy does not admit the terms', async () => {
     const deps = depsWith()
-    const admit = vi.spyOn(deps.node, 'admit').mockImplementation(admitNothing)
-    expect(await sign({}, deps)).toBe(NOT_ADMITTED)
-    expect(admit).toHaveBeenCalledWith({ deployment, terms: termsOf({ signedAct }) })
+    deps.node.admit = admitNoTerms
+    expect(await sign({}, deps)).toBe(unpinned(termsOf({ signedAct })))
   })
 
   test('is signed again under newer terms, and then no longer under the older ones', async () => {
@@ -188,9 +186,8 @@ describe('a request to accept terms', () => {
     )
     expect(await accept({}, { ...nodeDeps(), chains: new Map() })).toBe(NO_RPC(CHAIN))
     const deps = nodeDeps()
-    const admit = vi.spyOn(deps.node, 'admit').mockImplementation(admitNothing)
-    expect(await accept({}, deps)).toBe(NOT_ADMITTED)
-    expect(admit.mock.calls).toMatchObject([[{ deployment, terms: termsOf(named), bundle: { id: feedBundle.id } }]])
+    deps.node.admit = async (admission) => admission.bundle?.id === feedBundle.id && admitNoTerms(admission)
+    expect(await accept({}, deps)).toBe(unpinned(termsOf(named)))
   })
 
   test('is refused for older terms than the node has accepted, and for other terms with the same nonce', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { handoverDigest, signerSetDigest } from '../../protocol/attest/report-digest'
 import { epochMs } from '../../protocol/schedule/due'
@@ -144,10 +144,10 @@ test('a member signs one set for a version, as often as it is asked', async () =
 
 test('the journal records a signed set under its chain, anchor, deployment, version and worker', async () => {
   const deps = depsFor(task)
-  const vouch = vi.spyOn(deps.journal, 'vouch')
   await signSetAsMember(task, deps)
   const setKey = { chain: CHAIN, anchor: ANCHOR_ADDRESS, deploymentId: v2.deployment.id, version: 2 }
-  expect(vouch.mock.calls).toEqual([[setKey, worker.address, signersHash(addressesIn(next)), NOW_MS]])
+  // The journal answers another set under that key with the one that it has.
+  expect(await deps.journal.vouch(setKey, worker.address, signersHash([STRANGER]), NOW_MS)).toBe(signersHash(addressesIn(next)))
 })
 
 describe('an outgoing set without its draw', () => {

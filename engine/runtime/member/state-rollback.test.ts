@@ -140,8 +140,11 @@ describe('the order of states', () => {
 
   test('is checked again if another member appends to the log first', async () => {
     const log = openLog()
-    await log.observe('first', stateOf(5, 'other'))
-    vi.spyOn(log.deps.journal, 'latestStateEntry').mockResolvedValueOnce(null)
+    const { appendStateEntry } = log.deps.journal
+    vi.spyOn(log.deps.journal, 'appendStateEntry').mockImplementationOnce(async (...args) => {
+      await log.observe('first', stateOf(5, 'other'))
+      return appendStateEntry(...args)
+    })
     expect(await log.observe('next', START)).toBe(older(5))
   })
 })

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import cron from '../../../bricks/cron'
 import { canonicalJson } from '../../../bricks/kit'
 import { publicKeyOf, pureAddress } from '../../protocol/polkadot/accounts'
@@ -22,6 +22,7 @@ import {
   verdictOf,
   word,
 } from './fake-deps.fixture'
+import { admitNoTerms, unpinned } from './policy.fixture'
 import {
   actOf,
   feedBundle,
@@ -148,9 +149,8 @@ test('the verified state has only the signatures that count', async () => {
 
 test('a node applies its policy to the deployment, the terms and the bundle', async () => {
   const deps = nodeDeps()
-  const admit = vi.spyOn(deps.node, 'admit').mockImplementation(admitNothing)
-  expect(await verify(named, deps)).toBe(NOT_ADMITTED)
-  expect(admit.mock.calls).toMatchObject([[{ deployment: named.deployment, terms: termsOf(named), bundle: { id: feedBundle.id } }]])
+  deps.node.admit = async (admission) => admission.bundle?.id === feedBundle.id && admitNoTerms(admission)
+  expect(await verify(named, deps)).toBe(unpinned(termsOf(named)))
 })
 
 test('the members of one process share the verification of a task', async () => {
@@ -173,8 +173,11 @@ test.each([
 
 test('a member verifies a task again after a failure that may be transient', async () => {
   const deps = nodeDeps()
-  vi.spyOn(deps.node, 'admit').mockImplementationOnce(admitNothing)
-  expect([await verify(named, deps), await verify(named, deps)]).toEqual([NOT_ADMITTED, ACCEPTED])
+  const { admit } = deps.node
+  deps.node.admit = admitNothing
+  expect(await verify(named, deps)).toBe(NOT_ADMITTED)
+  deps.node.admit = admit
+  expect(await verify(named, deps)).toBe(ACCEPTED)
 })
 
 test('a node refuses a setting that it does not know, instead of ignoring it', async () => {

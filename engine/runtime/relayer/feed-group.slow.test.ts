@@ -1,6 +1,7 @@
 import { createWalletClient, encodeFunctionData, type Hex, http, parseEther, parseGwei } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
+import { downgradeNode } from '../../adapters/nodes/ready-operators.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
@@ -150,16 +151,12 @@ test('nothing is sent to a frozen group, and each lost value stays open until it
 test('a group of 20 fits Polygon’s fee cap at its peak fee as quoted, once a quorum of its nodes is upgraded', async () => {
   const { deps } = suite.coordinator
   const { write } = await openGroup(graphOf(['a'], 19), { validityMs: 600_000 })
-  const { operator } = deps.store
-  const earlierNodes = vi.spyOn(deps.store, 'operator').mockImplementation(async (address) => {
-    const node = await operator(address)
-    return { ...node, about: { ...node.about, features: node.about.features.filter((one) => one !== PENDING_WRITES_FEATURE) } }
-  })
+  const upgrades = await Promise.all(OPERATORS.map(({ address }) => downgradeNode(deps.store, address, PENDING_WRITES_FEATURE)))
   const before = await write({ a: 7 })
   expect(before).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 3_030_000 } }] })
   expect(await failedChecks(await evidenceOf(before.id))).toEqual([])
 
-  earlierNodes.mockRestore()
+  for (const upgrade of upgrades) await upgrade()
   const simulate = vi.spyOn(chainOf(deps, CHAIN), 'simulate')
   expect(await write({ a: 14 })).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 750_000 } }] })
   const maxPriceWei = parseEther('1') / gasLimitFor((await simulate.mock.results.at(-1).value).gas, LEAST_GAS_MARGIN)

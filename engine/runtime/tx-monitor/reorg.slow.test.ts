@@ -92,9 +92,10 @@ describe.each([
 
   test('when a call would revert while nothing is pending', async () => {
     const { deps, home, watcher, submit, minedCount } = await dropSetup()
-    vi.spyOn(deps.store, 'notify').mockImplementation(async () => watcher.kick())
+    const stopListening = await deps.store.listen('phat_chains', () => watcher.kick())
     await expect(submit('later', { to: home.settings.anchor, data: '0xdeadbeef' })).rejects.toMatchObject({ code: 'simulation_reverted' })
     await expect.poll(minedCount).toBe(1)
+    await stopListening()
   })
 })
 

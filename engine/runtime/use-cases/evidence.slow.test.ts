@@ -127,9 +127,10 @@ test('a run that is pruned while its evidence is read yields no partial evidence
   const { deps, installation } = coordinator
   const { id } = await runOnce(coordinator, await deployGraph(installation, feedGraph(installation.source.origin), 4))
   const prunedMs = Date.now() + 31 * 86_400_000
-  vi.spyOn(deps.store, 'recordings').mockImplementationOnce(async () => {
+  const { recordings } = deps.store
+  vi.spyOn(deps.store, 'recordings').mockImplementationOnce(async (...args) => {
     while (await deps.store.pruneRuns({ days: 30, runs: null }, prunedMs, 20));
-    return []
+    return recordings(...args)
   })
   const instance = async () => (await deps.store.instance()) ?? expect.unreachable()
   await expect(collectEvidence({ ...deps, instance }, id)).rejects.toMatchObject({ code: 'details_cleared' })

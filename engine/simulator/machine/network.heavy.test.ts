@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { cities } from '../cities'
 import { known } from './columns'
 import type { NetworkFault } from './faults/fault-file'
@@ -150,20 +150,18 @@ test('whatever others do, an honest worker loses no more than silence costs', ()
       const network = small({ seed, rule, faults, leavePerDay: 0 })
       const { workers, economy, misbehaviour, records } = network.parts
       const slashed = new Set<number>()
-      const slash = vi.spyOn(economy, 'slash')
       let before = Array.from(workers.state, (_, worker) => economy.valueOf(worker))
       for (let block = 0; block < 600; block++) {
         const earned = records.earned.slice()
         network.next()
         const now = Array.from(workers.state, (_, worker) => economy.valueOf(worker))
-        for (let worker = 130; worker < 400; worker++) {
+        for (let worker = 0; worker < 400; worker++) {
           const paid = (known(records.earned[worker]) - known(earned[worker]) + 1) / 1e6
           const least = known(before[worker]) * (1 - economy.rules.slashRate) - paid
-          if (known(now[worker]) < least) expect.fail(`Worker ${worker} fell from ${before[worker]} to ${now[worker]} in block ${block}`)
+          if (known(now[worker]) < least) slashed.add(worker)
         }
         before = now
       }
-      for (const [worker] of slash.mock.calls) slashed.add(worker)
       expect(slashed.size).toBeGreaterThan(0)
       expect(Math.max(...slashed)).toBeLessThan(130)
       expect(misbehaviour.colludes).toBe(true)

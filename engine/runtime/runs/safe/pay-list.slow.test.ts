@@ -11,7 +11,6 @@ import { memberTask } from '../../coordinator/member-task'
 import { CHAIN } from '../../coordinator/queue.fixture'
 import { OPERATORS } from '../../coordinator/queue-suite.fixture'
 import { chainOf } from '../../deps'
-import { evmDestination } from '../../destinations/evm'
 import { scanCalls } from '../../fence/scan-loop'
 import { reconcileCalls } from '../../recovery/calls/recall-loop'
 import { openSafe } from '../../testing/safe.fixture'
@@ -192,18 +191,24 @@ test.each([['simulated workers', [], 1_000], ...(IS_FULL_RUN ? [['nodes', OPERAT
     await job.run(rows.slice(0, 1))
     const [fromMs, backup] = [clock.nowMs(), await database.backUp()]
 
-    // Each engine stops after three of the nine reports.
-    const { deliver } = evmDestination
-    const killed = vi
-      .spyOn(evmDestination, 'deliver')
-      .mockImplementation((engine, loaded, slots, attestations) =>
-        deliver(engine, loaded, slots.slice(0, 3), attestations).then(() => Promise.reject(new Error('Killed.'))),
-      )
-    const untilKilled = ({ queue }) => vi.waitFor(() => expect(queue.step()).rejects.toThrow('Killed.'), { timeout: 120_000 })
+    // Each engine stores nothing more after three of the nine reports.
+    async function untilKilled({ queue }) {
+      const { store } = payments.coordinator.deps
+      const { reserve } = store
+      const killed = () => Promise.reject(new Error('Killed.'))
+      const [reserving, advancing] = [vi.spyOn(store, 'reserve'), vi.spyOn(store, 'advance')]
+      let sent = 0
+      reserving.mockImplementation((transaction) => {
+        if (transaction.purpose !== 'settlement' || ++sent <= 3) return reserve(transaction)
+        advancing.mockImplementation(killed)
+        return killed()
+      })
+      await vi.waitFor(() => expect(queue.step()).rejects.toThrow('Killed.'), { timeout: 120_000 })
+      for (const spy of [reserving, advancing]) spy.mockRestore()
+    }
     await job.start(rows)
     await untilKilled(job)
     await payments.restart().then(reopen).then(untilKilled)
-    killed.mockRestore()
     expect((await balances()).filter(Boolean)).toHaveLength(121)
 
     await payments.pass(2_000)

@@ -118,12 +118,7 @@ test('a later run reports a row whose run missed its quorum, and each new kind o
   const job = await openJob([])
   await job.setUp()
   await job.fund('0.1')
-  const refusing = vi.spyOn(deps, 'recover')
-  const save = deps.store.changePayments
-  vi.spyOn(deps.store, 'changePayments').mockImplementationOnce((...args) => {
-    refusing.mockReturnValue(job.account.safe)
-    return save(...args)
-  })
+  vi.spyOn(deps.workers, 'attest').mockRejectedValue(new Fault('task_refused', 'The member does not sign.', { remedy: '' }))
   const { run } = await job.run({ 1: '11' }).finally(() => vi.restoreAllMocks())
   expect([run.status, (await job.openItems()).length, messages]).toEqual(['failed', 1, []])
   await job.run({ 1: '11' })
