@@ -1,4 +1,8 @@
-// A test that replaces one of our own modules fails on harmless refactorings, and misses faults in the wiring.
+// A test may replace only what is outside the product (such as the clock, HTTP, a chain, a wallet, or an operator’s node and its
+// policy), and may spy on a port to the outside (such as the store) only to count its calls, to see what leaves the process, or to
+// inject a failure or a delay.
+// Any other stub fails on harmless refactorings, and misses faults in the wiring. This check finds only the stubs of our modules and of
+// the objects that they export; a review must find the rest.
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -8,9 +12,6 @@ import { expect, test } from 'vitest'
 const ALLOWED = {
   'app/_editor/save/merge-code.test.ts': 'Node.js cannot fail the download of a chunk, and another test file may have loaded it.',
   'app/_editor/state/lazy-compiler.test.ts': 'Test files share their modules, so only a spy shows whether this test loaded the compiler.',
-  'engine/cli/enclave/enclaves.heavy.test.ts': 'The product cannot trust a test vendor, and the test changes the status of a quote.',
-  'engine/runtime/coordinator/drive.test.ts': 'Its replacement needs a fixture that keeps the fence searching while the chain responds.',
-  'engine/runtime/coordinator/resend-call.test.ts': 'Its replacement needs a receiver that stops running out of gas.',
 }
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -21,9 +22,12 @@ const NAMESPACE_IMPORTS = [
 ]
 const MOCKED_MODULE = new RegExp(String.raw`\bvi\.(?:mock|doMock)\(\s*(?:import\()?${OWN_MODULE}|\bspyOn\(\s*await import\(${OWN_MODULE}`)
 
+const NAMED_IMPORTS = new RegExp(String.raw`import \{([^}]*)\} from ${OWN_MODULE}(?<!\.fixture['"])`, 'g')
+
 function stubsOwnModule(source) {
-  const namespaces = NAMESPACE_IMPORTS.flatMap((pattern) => [...source.matchAll(pattern)].map(([, name]) => name))
-  return MOCKED_MODULE.test(source) || namespaces.some((name) => new RegExp(String.raw`\bspyOn\(\s*${name}\b\s*(?:,|as\b)`).test(source))
+  const imported = [...NAMESPACE_IMPORTS, NAMED_IMPORTS].flatMap((pattern) => [...source.matchAll(pattern)])
+  const names = imported.flatMap(([, list]) => list.match(/\w+/g) ?? [])
+  return MOCKED_MODULE.test(source) || names.some((name) => new RegExp(String.raw`\bspyOn\(\s*${name}\b\s*(?:,|as\b)`).test(source))
 }
 
 // The examples are assembled, so that a search for stubs does not find this file.
@@ -34,6 +38,8 @@ test.each([
   [`import * as runs from './runs'; ${SPY}(runs, 'endRun')`, true],
   [`import * as api from '@/app/_client/api'; ${SPY}(\n  api, 'callApi')`, true],
   [`const runs = await import('../runs'); ${SPY}(runs, 'endRun')`, true],
+  [`import { chainOf, evmDestination } from '../evm'; ${SPY}(evmDestination, 'deliver')`, true],
+  [`import { chain } from './chain.fixture'; ${SPY}(chain, 'call')`, false],
   [`${MOCK}('./runs')`, true],
   [`${MOCK}(import('@/engine/core'))`, true],
   [`import * as fs from 'node:fs'; ${SPY}(fs, 'statSync')`, false],
