@@ -1,17 +1,16 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { epochMs } from '../../protocol/schedule/due'
 import { signersHash } from '../../protocol/settle/encode'
 import { chainOf } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../member/counter.fixture'
 import { drawnRun, settleRun } from '../member/drive.fixture'
+import { readCurrentSet } from '../testing/anchor.fixture'
 import { deployGraph, pressRun } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { handOver } from './handover-loop'
-import { currentVersion, registeredSet } from './registered-sets'
 
 const four = testOperators('North', 'East', 'South', 'West')
 const replaced = testOperators('North', 'East', 'South', 'Centre')
@@ -24,8 +23,8 @@ afterAll(() => coordinator.close())
 
 const chain = () => chainOf(coordinator.deps, 'eip155:31337')
 async function expectCurrentSet(id: Hex, version: number, members: readonly { address: Hex }[]) {
-  expect(await currentVersion(chain(), ANCHOR_ADDRESS, id)).toBe(version)
-  expect((await registeredSet(chain(), ANCHOR_ADDRESS, id, version))?.signersHash).toBe(signersHash(members.map(({ address }) => address)))
+  const addresses = members.map(({ address }) => address)
+  expect(await readCurrentSet(coordinator.installation, id)).toEqual({ version, signersHash: signersHash(addresses) })
 }
 
 test('a changeover to operators drops a simulated set that was never registered, and the simulated state', async () => {

@@ -4,16 +4,15 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { feedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import { forwarderAddress, signersHash } from '../../protocol/settle/encode'
-import { chainOf } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../member/counter.fixture'
 import { settleRun } from '../member/drive.fixture'
 import { refuse } from '../member/refuse'
+import { readCurrentSet } from '../testing/anchor.fixture'
 import { deployGraph, feedGraph } from '../testing/installation.fixture'
 import { chainKeys, minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { handOver } from './handover-loop'
-import { currentVersion, registeredSet } from './registered-sets'
 
 const four = testOperators('North', 'East', 'South', 'West')
 const replaced = testOperators('North', 'East', 'South', 'Centre')
@@ -28,9 +27,8 @@ beforeEach(() => {
 afterAll(() => coordinator.close())
 
 async function expectCurrentSet(id: Hex, version: number, operators: typeof four) {
-  const chain = chainOf(coordinator.deps, 'eip155:31337')
-  expect(await currentVersion(chain, ANCHOR_ADDRESS, id)).toBe(version)
-  expect((await registeredSet(chain, ANCHOR_ADDRESS, id, version))?.signersHash).toBe(signersHash(operators.map(({ address }) => address)))
+  const addresses = operators.map(({ address }) => address)
+  expect(await readCurrentSet(coordinator.installation, id)).toEqual({ version, signersHash: signersHash(addresses) })
 }
 
 test('a deployment goes from simulated workers to four operators and replaces one, at one feed address', async () => {

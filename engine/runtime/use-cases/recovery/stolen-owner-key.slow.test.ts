@@ -6,7 +6,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { signerOf } from '../../../adapters/vault/keys'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
-import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { acceptanceDigest } from '../../../protocol/attest/acceptance'
 import { operatorCards } from '../../../protocol/committee/committee'
 import { upgradeFieldsOf } from '../../../protocol/deploy/approvers/draft-upgrade'
@@ -20,7 +19,7 @@ import { counterGraph, latestOf, receiverOf, runOnce } from '../../member/counte
 import { settleRun } from '../../member/drive.fixture'
 import { verdictOf } from '../../member/fake-deps.fixture'
 import { loadVersion } from '../../runs/load'
-import { currentVersion } from '../../signer-sets/registered-sets'
+import { readCurrentSet } from '../../testing/anchor.fixture'
 import { approvedBy, TWO_OF_THREE } from '../../testing/approvers.fixture'
 import { bundleOf, createOwner, deployGraph, feedGraph, termsOf } from '../../testing/installation.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
@@ -139,7 +138,7 @@ test('no node signs a handover to the thief’s operators or a transfer, whether
     status: 'running',
   }
   const transfer = await sign(home, owner, move)
-  const [[chainId, chain]] = home.deps.chains
+  const [chainId] = home.deps.chains.keys()
   const atMs = home.clock.nowMs()
   const verdicts = []
   for (const shown of [deployment, stripped])
@@ -158,7 +157,7 @@ test('no node signs a handover to the thief’s operators or a transfer, whether
       verdicts.push(await verdictOf(base.startNode(operators[at], { instance: 'phat-thief' }).recall(moved)))
     }
   expect(verdicts).toEqual(Array(16).fill(expect.stringContaining('approvers')))
-  expect(await currentVersion(chain, ANCHOR_ADDRESS, id)).toBe(1)
+  expect(await readCurrentSet(base.installation, id)).toMatchObject({ version: 1 })
 })
 
 test('two approvers replace the owner after the thief’s last possible pause, and the stake moves', async () => {
@@ -205,7 +204,7 @@ test('only the new owner recovers the deployment, with the approvers, although a
     approvedBy(await signVersion(next, heir, graph, { ...secondGeneration(successors), approvers: TWO_OF_THREE }), 'A', 'B'),
   )
   await expectNextCount(next, heir)
-  expect(await currentVersion([...next.deps.chains.values()][0], ANCHOR_ADDRESS, id)).toBe(2)
+  expect(await readCurrentSet(base.installation, id)).toMatchObject({ version: 2 })
 })
 
 test('simulated workers go on after approvers are added, and after the owner is replaced', async () => {
