@@ -8,7 +8,6 @@ import { multisigOf, publicKeyOf, pureAddress } from '../../protocol/polkadot/ac
 import { CONTROLLER_DELAY_BLOCKS, findDialect } from '../../protocol/polkadot/dialect'
 import { encodeMark, MARK_KEY, receiverOf } from '../../protocol/polkadot/feed-value'
 import { encodeRecord, NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
-import { checkNewestTerms } from './check-acts'
 import { checkIntent } from './check-intent'
 import {
   ACCEPTED,
@@ -235,7 +234,8 @@ describe('a handover to operators', () => {
 
   test('is refused under superseded terms', async () => {
     const deps = nodeDeps()
-    await checkNewestTerms(named.deployment, named.worker.address, upgradeOf(named, 2), deps)
+    const upgraded = { ...task, signedAct: upgradeOf(named, 2) }
+    expect(await check(handover, { task: upgraded, deps })).toBe(ACCEPTED)
     expect(await check(handover, { task, deps })).toBe('The owner has signed newer terms for this deployment.')
   })
 })
