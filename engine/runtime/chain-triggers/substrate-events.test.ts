@@ -5,6 +5,7 @@ import substrateEvent from '../../../bricks/substrate-event'
 import { TRANSFERS, transferEvent } from '../../../bricks/substrate-event/transfer.fixture'
 import type { ChainCursor, CursorChange, Store } from '../../adapters/prisma/store'
 import type { NewRun, SubstrateChain } from '../../interfaces'
+import { watchOfBundle } from '../../protocol/chain-watch/bundle-watch.fixture'
 import { findRecentSightings } from '../../protocol/chain-watch/past'
 import { refetch } from '../../protocol/chain-watch/refetch'
 import { extrinsicHash } from '../../protocol/polkadot/extrinsic'
@@ -14,7 +15,7 @@ import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphSchema } from '../../workflow/graph/graph'
 import { createManualClock } from '../testing/test-clock.fixture'
 import { createCachedChainReader } from './cached-chain-reader'
-import { type ChainTriggerDeps, watchOf } from './deps'
+import type { ChainTriggerDeps } from './deps'
 import { createChainPoller } from './poll-chain'
 import { prunedFault, SUBSTRATE_CHAIN, simulateSubstrate } from './simulated-substrate.fixture'
 import { createRunStarter } from './start-runs'
@@ -74,6 +75,7 @@ async function follow(...configs: object[]) {
     deps,
     clock,
     cursor,
+    watch: watchOfBundle(bundleOf(configs[0]), catalogue),
     poller,
     runs,
     sighted,
@@ -268,10 +270,9 @@ it('starts no more runs a minute than the trigger allows', async () => {
 })
 
 it('refutes an event that is invented, altered or not finalized', async () => {
-  const { chain, reader, deps, cursor, pollAfter, sighted } = await follow({})
+  const { chain, reader, watch, pollAfter, sighted } = await follow({})
   chain.transfer(1_001, 1)
   await pollAfter(3)
-  const watch = await watchOf(deps, cursor)
   const real = readSighting('substrate-event', sighted()[0]?.sighting ?? null)
   const doubtOf = async (event: object, block: object = {}) => {
     const sighting: Sighting = { ...real, event: { ...real.event, ...event }, block: { ...real.block, ...block } }
@@ -284,10 +285,10 @@ it('refutes an event that is invented, altered or not finalized', async () => {
 })
 
 it('finds the newest past events for a dry run', async () => {
-  const { chain, reader, deps, cursor } = await follow({ arguments: { amount: '>= 100' } })
+  const { chain, reader, watch } = await follow({ arguments: { amount: '>= 100' } })
   chain.transfer(990, 100, 1, 200)
   chain.refuse = (_, block) => (block < 975 ? prunedFault() : undefined)
-  expect(await findRecentSightings(reader, await watchOf(deps, cursor))).toMatchObject({
+  expect(await findRecentSightings(reader, watch)).toMatchObject({
     sightings: [{ event: { index: 8 } }, { event: { index: 2 } }],
     searched: { from: 975, to: 1_000, leftOut: 1, error: 'The state is gone.' },
   })

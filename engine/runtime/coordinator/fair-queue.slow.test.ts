@@ -3,8 +3,8 @@ import { beforeEach, expect, test } from 'vitest'
 import { connect } from '../../adapters/prisma/connect'
 import { type Claims, createStore, type Store } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
-import { newRun } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 
 // No engine runs here: the tests play engines, and time is what they say that a run took.
 const manual = { brick: 'manual', config: {} }
@@ -33,11 +33,7 @@ async function queue(sorts: Record<string, { stakePha: number; workerMs: number;
 
 let added = 0
 async function add(deployment: Hex, count: number) {
-  const runs = Array.from({ length: count }, () => {
-    const start = { deployment, version: 1, triggerKey: `manual:${added++}`, input: null, dueMs: 1, atMs: 1 }
-    return newRun({ ...start, exclusive: false })
-  })
-  await Promise.all(runs.map((run) => store.startRun(run)))
+  await Promise.all(Array.from({ length: count }, () => startDueRun(store, { deployment, triggerKey: `manual:${added++}` })))
 }
 
 type Sorts = Awaited<ReturnType<typeof queue>>

@@ -10,8 +10,8 @@ import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { MAX_QUEUE_LENGTH } from '../../protocol/schedule/queue'
 import { tasksOf } from '../member/drive.fixture'
 import { type PreparedRun, withVersion } from '../runs/load'
-import { newRun } from '../runs/new-run'
 import { revertingWith } from '../testing/receivers.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { secondGeneration } from '../testing/second-generation.fixture'
 import { buildEvidence } from '../use-cases/evidence'
 import { memberTask } from './member-task'
@@ -180,9 +180,8 @@ test('nodes of an earlier release get none of the new fields, and still pay ever
 test('a full queue refuses a new message and stores nothing, but still answers a duplicate', async () => {
   const queue = await openOrders([])
   const { run } = await queue.send(1)
-  const atMs = coordinator.clock.nowMs()
-  const start = { deployment: queue.id, version: 1, input: null, dueMs: atMs, atMs, queue: 'ordered' }
-  const fill = (_, at) => coordinator.deps.store.startRun(newRun({ ...start, triggerKey: `webhook:filler${at}` }))
+  const start = { deployment: queue.id, atMs: coordinator.clock.nowMs(), queue: 'ordered' }
+  const fill = (_, at) => startDueRun(coordinator.deps.store, { ...start, triggerKey: `webhook:filler${at}` })
   await Promise.all(Array.from({ length: MAX_QUEUE_LENGTH - 1 }, fill))
   await queue.send(2)
   await expect(queue.send(3)).rejects.toMatchObject({ code: 'queue_full', retry: true })

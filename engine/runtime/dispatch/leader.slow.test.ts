@@ -4,8 +4,8 @@ import { connect } from '../../adapters/prisma/connect'
 import { createStore, type Store } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import type { RunTask, TaskQueueStatus } from '../../interfaces'
-import { newRun } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { createManualClock, type TestClock } from '../testing/test-clock.fixture'
 import { startLeader } from './leader'
 import { findDispatcherProblem } from './problems'
@@ -31,10 +31,8 @@ async function startRuns(name: string, count: number, stakePha = 100): Promise<H
     nextMs: 0,
     stakePha,
   })
-  const start = { deployment, version: 1, input: null, dueMs: clock.nowMs(), atMs: clock.nowMs(), exclusive: false }
-  const runs = Array.from({ length: count }, () => newRun({ ...start, triggerKey: `manual:${started++}` }))
-  await Promise.all(runs.map((run) => store.startRun(run)))
-  return runs.map(({ run }) => run)
+  const atMs = clock.nowMs()
+  return Promise.all(Array.from({ length: count }, () => startDueRun(store, { deployment, triggerKey: `manual:${started++}`, atMs })))
 }
 
 async function openLeader(status: TaskQueueStatus = { id: 'namespace', problem: null }) {

@@ -1,12 +1,12 @@
 import { type Hex, numberToHex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Sighting } from '../../../bricks/kit'
-import { sightingKey } from '../../protocol/chain-watch/sighting'
-import { watchOf } from '../chain-triggers/deps'
+import { watchOfBundle } from '../../protocol/chain-watch/bundle-watch.fixture'
+import { type PlannedWatch, sightingKey } from '../../protocol/chain-watch/sighting'
 import { openEmitter, PRICE_SET, wokenGraph } from '../chain-triggers/watched.fixture'
-import { newRun } from '../runs/new-run'
 import { agreementOf } from '../runs/outcome'
-import { deployGraph } from '../testing/installation.fixture'
+import { bundleOf, deployGraph } from '../testing/installation.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { observeRun, tasksOf } from './drive.fixture'
 
@@ -20,7 +20,15 @@ beforeAll(async () => {
 afterAll(() => coordinator.close())
 
 const word = (number: number) => numberToHex(number, { size: 32 })
-const deploy = (...graph: Parameters<typeof wokenGraph>) => deployGraph(coordinator.installation, wokenGraph(...graph), 4)
+const watches: Record<Hex, PlannedWatch> = {}
+
+async function deploy(...settings: Parameters<typeof wokenGraph>) {
+  const graph = wokenGraph(...settings)
+  const id = await deployGraph(coordinator.installation, graph, 4)
+  watches[id] = watchOfBundle(bundleOf(graph), coordinator.deps.catalogue)
+  return id
+}
+
 const onEvent = (config = {}) => deploy('chain-event', { contract: chain.receiver, event: PRICE_SET, where: { price: '>= 10' }, ...config })
 
 async function emit(price: number): Promise<Sighting<'event'>> {
@@ -35,11 +43,9 @@ async function emit(price: number): Promise<Sighting<'event'>> {
 /** Starts a run for whatever the coordinator likes; what its first member is shown. */
 async function taskFor(deployment: Hex, input: Sighting, key?: string) {
   const { deps } = coordinator
-  const atMs = deps.clock.nowMs()
-  const watch = await watchOf(deps, { deployment, version: 1, sinceMs: 0 })
-  const due = newRun({ deployment, version: 1, triggerKey: key ?? sightingKey(watch, input), input, dueMs: atMs, atMs, exclusive: false })
-  await deps.store.startRun(due)
-  const [task] = await tasksOf(deps, due.run)
+  const triggerKey = key ?? sightingKey(watches[deployment], input)
+  const run = await startDueRun(deps.store, { deployment, triggerKey, input, atMs: deps.clock.nowMs() })
+  const [task] = await tasksOf(deps, run)
   if (!task) throw new Error('The committee is empty.')
   return { ...task, run: { ...task.run, input } }
 }

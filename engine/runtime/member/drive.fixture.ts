@@ -8,8 +8,8 @@ import { observe } from '../coordinator/observe'
 import { prepare } from '../coordinator/prepare'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { isPrepared, loadVersion, type PreparedRun } from '../runs/load'
-import { newRun } from '../runs/new-run'
 import { deployGraph, feedGraph } from '../testing/installation.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import { watchChain } from '../tx-monitor/watch-chain'
 import type { TestCoordinator } from './coordinator.fixture'
@@ -54,10 +54,8 @@ export const minuteOf = ({ deps }: TestCoordinator): number => Math.floor(deps.c
 export async function prepareRun(coordinator: TestCoordinator, deployment: Hex, dueMs = minuteOf(coordinator)): Promise<Hex> {
   const { deps } = coordinator
   const atMs = deps.clock.nowMs()
-  const start = { deployment, version: 1, triggerKey: scheduledKey('cron', dueMs), input: { scheduledAtMs: dueMs }, dueMs, atMs }
-  const due = newRun({ ...start, exclusive: false })
-  const { run } = due
-  await deps.store.startRun(due)
+  const triggerKey = scheduledKey('cron', dueMs)
+  const run = await startDueRun(deps.store, { deployment, triggerKey, input: { scheduledAtMs: dueMs }, dueMs, atMs })
   const { prepared } = (await drawnRun(deps, run)).run
   await deps.store.advance({ run, from: ['due'], to: 'observing', prepared, deadlineMs: atMs + deps.timeouts.observeMs, atMs })
   return run

@@ -6,8 +6,8 @@ import type { MemberTask } from '../../interfaces'
 import { runIdOf } from '../../protocol/observe/witness'
 import { MIN_DELETE_DAYS } from '../../protocol/record/min-delete-days'
 import { deliveryKey, epochOf, scheduledKey, triggerOf } from '../../protocol/schedule/due'
-import { newRun } from '../runs/new-run'
 import { bundleOf, deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { foreignMessage, messageGraph, signedMessage, started } from '../testing/webhook.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { observeRun, settleRun, tasksOf } from './drive.fixture'
@@ -20,9 +20,8 @@ beforeAll(async () => {
 afterAll(() => coordinator.close())
 
 async function startRun(deployment: Hex, triggerKey: string, input: Value, dueMs: number): Promise<MemberTask[]> {
-  const run = newRun({ deployment, version: 1, triggerKey, input, dueMs, atMs: coordinator.deps.clock.nowMs(), exclusive: false })
-  await coordinator.deps.store.startRun(run)
-  return tasksOf(coordinator.deps, run.run)
+  const { deps } = coordinator
+  return tasksOf(deps, await startDueRun(deps.store, { deployment, triggerKey, input, dueMs, atMs: deps.clock.nowMs() }))
 }
 
 /** A task as a coordinator could make it up, its ids in order. */

@@ -11,9 +11,9 @@ import { CHAIN } from '../coordinator/queue.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
 import { syncPayments } from '../payments/sync/sync-payments'
-import { newRun } from '../runs/new-run'
 import { openPayments, payeeOf } from '../runs/safe/payments.fixture'
 import { tick } from '../scheduler/tick'
+import { dueRun } from '../testing/runs.fixture'
 import { openSafe } from '../testing/safe.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
 import { checkPaydays } from './check-paydays'
@@ -189,8 +189,8 @@ test('nodes pay a payday without an id late, but never a second time', async () 
 
   // An installation that skips its own checks gets no signatures.
   const act = job.signPayment({ run: late.id, paydayMs: item.paydayMs })
-  const start = { deployment: job.queue.id, version: 1, input: late.input, dueMs: clock.nowMs(), atMs: clock.nowMs(), act }
-  const repeat = newRun({ ...start, triggerKey: `interval:${item.paydayMs}:retry2` })
+  const start = { deployment: job.queue.id, input: late.input, atMs: clock.nowMs(), act }
+  const repeat = dueRun({ ...start, triggerKey: `interval:${item.paydayMs}:retry2` })
   await deps.store.recordRun(repeat)
   expect((await job.finish(repeat.run)).run.reason).toContain('has signed the same payday')
   expect(actMessage(act.act)).toMatch(`pay a missed payday\nWorkflow: "A feed"\nPayday: ${new Date(item.paydayMs).toISOString()}`)

@@ -10,8 +10,8 @@ import { sampleAct } from '../../protocol/deploy/sample-act.fixture'
 import type { UnknownCall } from '../../protocol/health/fence'
 import type { Graph } from '../../workflow/graph/graph'
 import { loadVersion } from '../runs/load'
-import { newRun } from '../runs/new-run'
 import { bundleOf } from './installation.fixture'
+import { startDueRun } from './runs.fixture'
 import { addressOf, idOf } from './stand-ins.fixture'
 
 export const CHAIN = 'eip155:1'
@@ -65,10 +65,9 @@ export async function openStoredDeployments() {
     },
     /** Stores a run that has no committee, and returns its id. */
     async addRun(deployment: Hex, status = 'due', endedMs: number | null = null) {
-      const start = newRun({ deployment, version: 1, triggerKey: `cron:${++count}`, input: null, dueMs: 0, atMs: 0, exclusive: false })
-      await store.startRun(start)
-      await query('update run set status = $2, ended_ms = $3, wake_ms = null where id = $1', start.run, status, endedMs)
-      return start.run
+      const run = await startDueRun(store, { deployment, triggerKey: `cron:${++count}`, atMs: 0 })
+      await query('update run set status = $2, ended_ms = $3, wake_ms = null where id = $1', run, status, endedMs)
+      return run
     },
     /** Stores a settlement of `RELAYER` on `CHAIN`. A block’s hash is its number. */
     async addSettlement(deployment: Hex, run: Hex, { slot = 0, status = 'included', block = 1, delivered = true, deliveryGas = 0 } = {}) {

@@ -16,8 +16,8 @@ import { CHAIN } from '../coordinator/queue.fixture'
 import { OPERATORS, openQueueSuite } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
 import { lowerAddress } from '../relayer/relay'
-import { newRun } from '../runs/new-run'
 import { deployGraph } from '../testing/installation.fixture'
+import { startDueRun } from '../testing/runs.fixture'
 import { chainKeys, minerOf } from '../testing/saved-chain.fixture'
 import { secondGeneration, type TestOperator } from '../testing/second-generation.fixture'
 import { watchNonces } from './pending-transactions'
@@ -63,8 +63,8 @@ async function openKeeper(operators: TestOperator[], confirmations: number | nul
     const nonces = await store.openNonces(CHAIN, lowerAddress(chain.relayer))
     await watchNonces(deps, chain, head, { nonces, settlements: await store.openSettlements(CHAIN) })
     await watchFinality(deps, chain, await store.openSettlements(CHAIN), head)
-    const start = { deployment, version: 1, triggerKey: scheduledKey('interval', dueMs), input: { scheduledAtMs: dueMs }, dueMs }
-    await store.startRun(newRun({ ...start, atMs: clock.nowMs(), exclusive: true }))
+    const start = { deployment, triggerKey: scheduledKey('interval', dueMs), input: { scheduledAtMs: dueMs }, dueMs }
+    await startDueRun(store, { ...start, atMs: clock.nowMs(), exclusive: true })
     for (const run of await store.runs({ deployment, limit: 100 })) if (run.wakeMs !== null) await driveRun(deps, run)
   }
 

@@ -8,8 +8,8 @@ import { inSharedTransaction } from '../../adapters/prisma/shared-transaction'
 import { createStore, type StartLimits, type Store } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import { catalogueOf } from '../../workflow/compile/resolve'
-import { newRun } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
+import { dueRun } from '../testing/runs.fixture'
 import { messageGraph, signedMessage } from '../testing/webhook.fixture'
 import { deliverWebhook } from './deliver-webhook'
 import { createDeploymentCache } from './deployment-cache'
@@ -78,14 +78,11 @@ function openProcess(limits: Partial<RunLimits> = {}) {
   return { send, writes: () => writes }
 }
 
-function dueRun(deployment: Hex) {
-  const start = { deployment, version: 1, triggerKey: `test:${sent++}`, input: null, dueMs: nowMs, atMs: nowMs }
-  return newRun({ ...start, exclusive: false })
-}
+const nextRun = (deployment: Hex) => dueRun({ deployment, triggerKey: `test:${sent++}`, atMs: nowMs })
 
 function manualRun(deployment: Hex, owner: Hex, nonce: number) {
   const act = { action: 'run', instance: 'phat-test', owner, nonce, expiryMs: 0, deployment } as const
-  return { ...dueRun(deployment), act: { act, signature: '0x' as const } }
+  return { ...nextRun(deployment), act: { act, signature: '0x' as const } }
 }
 
 const ACCEPTED = { repeated: false }
@@ -135,7 +132,7 @@ test('concurrent first runs of a minute keep to an owner’s limit of one', asyn
   const ids = await deploy('0x01', 3)
   const processes = ids.map((id) => ({ id, store: openStore() }))
   for (let minute = 0; minute < 5; minute++, nowMs += 60_000) {
-    const outcomes = await Promise.all(processes.map(({ id, store }) => store.startRun(dueRun(id), { ...UNLIMITED, perOwner: 1 })))
+    const outcomes = await Promise.all(processes.map(({ id, store }) => store.startRun(nextRun(id), { ...UNLIMITED, perOwner: 1 })))
     expect(outcomes.toSorted()).toEqual(['created', 'owner_limit', 'owner_limit'])
   }
 })
@@ -144,7 +141,7 @@ test('processes whose clocks differ do not reset each other’s counts, and old 
   const [id = '0x'] = await deploy('0x01', 1)
   const store = openStore()
   const startIn = (minute: number) => {
-    const run = { ...dueRun(id), atMs: nowMs + minute * 60_000 }
+    const run = { ...nextRun(id), atMs: nowMs + minute * 60_000 }
     return store.startRun(run, { ...UNLIMITED, perDeployment: 1 })
   }
   const outcomes = [await startIn(0), await startIn(2), await startIn(0), await startIn(2), await startIn(60)]
@@ -164,7 +161,7 @@ test('batches of several owners and audited manual runs do not deadlock', async 
           .filter((_, at) => (at * (index + 2) + round) % 5 < 3)
           .map(({ id, owner }, at) => {
             if (at === 0) return inSharedTransaction(db, () => store.pressRun(manualRun(id, owner, nonce++), '', UNLIMITED))
-            return store.startRun(dueRun(id), UNLIMITED)
+            return store.startRun(nextRun(id), UNLIMITED)
           }),
       ),
     )

@@ -3,8 +3,8 @@ import { afterAll, expect, test } from 'vitest'
 import { lostWorkRun, triggerItem } from '../../../protocol/record/lost-work'
 import { RUN_KINDS, runStateSchema } from '../../../protocol/record/run-status'
 import { runStatusSchema } from '../../../protocol/record/statuses'
-import { newRun } from '../../../runtime/runs/new-run'
 import { itemsOfEffects } from '../../../runtime/runs/results/effect-items'
+import { dueRun } from '../../../runtime/testing/runs.fixture'
 import { cancelRun } from '../../../runtime/use-cases/cancel'
 import { openDatabase } from '../client'
 import { connect } from '../connect'
@@ -108,7 +108,7 @@ function expectedOf(kind, state) {
 
 let deployments = 0
 /** Creates a deployment that watches a chain, and its only run. */
-async function create(start, build = newRun) {
+async function create(start, build = dueRun) {
   const id = toHex(++deployments, { size: 32 })
   await query(`insert into owner_act values ('${owner}', ${deployments}, 'deploy', '{}', '', '', 0);
     insert into deployment (id, owner_key, nonce, name, status, stake_pha, version, created_ms, updated_ms)
@@ -141,7 +141,7 @@ async function answersOf({ id, run, place }) {
       return (await tx.openItem.count({ where: { deploymentId: id } })) > 0 ? 'item' : 'ends'
     })
   const stop = { seen: await store.deployment(id), status: 'paused', operatorStop: null, nextMs: null, cancel: why, atMs: 2 }
-  const next = await tryOut((tx) => createRunIn(tx, newRun({ ...place, triggerKey: 'cron:2', exclusive: true })))
+  const next = await tryOut((tx) => createRunIn(tx, dueRun({ ...place, triggerKey: 'cron:2', exclusive: true })))
   const [{ busy, turn }] = await query('select has_active_run($1) as busy, first_turn($1) as turn', [id])
   expect(busy).toBe(next === 'busy')
   await query(`insert into workers.observation values ($1, 'worker', '0x', '{}', 0)`, [run])

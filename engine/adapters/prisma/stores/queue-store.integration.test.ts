@@ -2,7 +2,7 @@ import { pad } from 'viem'
 import { afterAll, describe, expect, test } from 'vitest'
 import { PAYDAY_ITEM_PREFIX } from '../../../protocol/paydays/late-run'
 import { lostWorkRun, triggerItem } from '../../../protocol/record/lost-work'
-import { newRun } from '../../../runtime/runs/new-run'
+import { dueRun } from '../../../runtime/testing/runs.fixture'
 import { connect } from '../connect'
 import { recordSkippedTimes } from '../recovery/payday-store'
 import { addDeployment } from '../settled-runs.fixture'
@@ -26,7 +26,7 @@ test('waiting retries block no scheduled run, and a retry never signs at the sam
       values ('${deployment}', '0x01', 0, '', 'running', 1, 1, 0, 0);
     insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ('${deployment}', 1, 'cid', '{}', 0)`)
   async function create(triggerKey, options) {
-    const run = newRun({ deployment, version: 1, triggerKey, input: {}, dueMs: 1, atMs: 1, ...options })
+    const run = dueRun({ deployment, triggerKey, input: {}, ...options })
     const { rows } = await client.query('select create_run($1) as outcome', [run])
     return rows[0].outcome === 'busy' ? undefined : run.run
   }

@@ -15,7 +15,7 @@ import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import { substrateDestination } from '../../destinations/substrate'
 import { payoutBundle } from '../../member/task.fixture'
 import { recordMarkedRun } from '../../substrate/settlements'
-import { newRun } from '../new-run'
+import { dueRun } from '../../testing/runs.fixture'
 import { confirmDelivery } from '../results/confirm-delivery'
 import { compareMarkedCall } from './compare-marked-call'
 
@@ -70,7 +70,7 @@ beforeAll(async () => {
     payoutBundle.id,
     { act: sampleAct(), signature: `0x${'11'.repeat(64)}` },
   ])
-  await store.recordRun({ ...newRun({ deployment: id, version: 1, triggerKey: 'interval:1', input: {}, dueMs: 1, atMs: 1 }), run })
+  await store.recordRun({ ...dueRun({ deployment: id, triggerKey: 'interval:1', input: {} }), run })
   const committee = { n: 1, f: 0, q: 1, epoch: 0, members: [] }
   const prepared = { committee, randomness: zeroHash, epochBlock: '0', targets: {}, stateVersion: 0, note: '' }
   await store.advance({ run, from: ['due'], to: 'settling', prepared, atMs: 1 })
