@@ -47,9 +47,10 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
 /** Records a poll in which a ready operator’s node lacks a feature, as an earlier release does. The returned function upgrades it again. */
 export async function downgradeNode(store: Store, address: Hex, feature: string): Promise<() => Promise<unknown>> {
   const about = (await store.operator(address))?.about
-  if (!about) throw new Error(`The node of ${address} has never polled.`)
-  const poll = (features: typeof about.features) =>
+  if (!about?.features) throw new Error(`The node of ${address} has reported no features.`)
+  const reported = about.features
+  const poll = (features: string[]) =>
     store.recordPoll({ address, about: { ...about, features }, signedMs: Date.now(), atMs: Date.now(), maxGapMs: 0 })
-  await poll(about.features?.filter((name) => name !== feature))
-  return () => poll(about.features)
+  await poll(reported.filter((name) => name !== feature))
+  return () => poll(reported)
 }
