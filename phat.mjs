@@ -17,7 +17,7 @@ const builder = new URL('scripts/build/programs.mjs', root)
 let programs = new URL('dist/', root)
 if (existsSync(builder)) {
   const { providePrograms } = await import(builder.href)
-  const folder = await providePrograms(fileURLToPath(root), { stopEsbuild: true }).catch((/** @type {Error} */ error) =>
+  const folder = await providePrograms(fileURLToPath(root), { inChildProcess: true }).catch((/** @type {Error} */ error) =>
     refuse(error.message),
   )
   programs = pathToFileURL(`${folder}/`)

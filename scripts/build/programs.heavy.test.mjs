@@ -7,7 +7,7 @@ import { providePrograms } from './programs.mjs'
 const root = path.resolve(import.meta.dirname, '../..')
 const folder = `.cache/test-build-${process.pid}`
 const source = path.join(root, folder, 'say.ts')
-const provide = () => providePrograms(root, { programs: { say: `${folder}/say.ts` }, into: `${folder}/dist` })
+const provide = (options) => providePrograms(root, { programs: { say: `${folder}/say.ts` }, into: `${folder}/dist`, ...options })
 const run = () => execFileSync(process.execPath, [path.join(root, folder, 'dist/say.js')], { encoding: 'utf8' }).trim()
 
 /** Writes the program as if that was a while ago. */
@@ -38,6 +38,14 @@ test('a source that changes while it is built is built again', async () => {
   writeFileSync(path.join(root, folder, 'dist/say.js'), `console.log('stale')`)
   await provide()
   expect(run()).toBe('half')
+})
+
+test('a child process builds a program, and passes on why it could not', async () => {
+  write('child', 30)
+  expect(await provide({ inChildProcess: true })).toBe(path.join(root, folder, 'dist'))
+  expect(run()).toBe('child')
+  write("unclosed'", 40)
+  await expect(provide({ inChildProcess: true })).rejects.toThrow(/^Build failed with 1 error:\n.*say\.ts:1:/)
 })
 
 test('a production install of a clone has the tools that build it', () => {

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
   accessSync,
@@ -173,13 +174,21 @@ async function loadEsbuild(root) {
 /** @param {unknown} error */
 const isForbidden = (error) => error instanceof Error && 'code' in error && ['EACCES', 'EPERM', 'EROFS'].includes(String(error.code))
 
+/** @param {string} root @param {Record<string, string>} programs @param {string} dist */
+function buildInChildProcess(root, programs, dist) {
+  const args = [path.join(import.meta.dirname, 'write-programs.mjs'), root, JSON.stringify(programs), dist]
+  const { status, signal, stdout, error } = spawnSync(process.execPath, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] })
+  if (error) throw error
+  if (status !== 0) throw new Error(stdout.trim() || `The build of the programs failed (${signal ?? `exit code ${status}`}).`)
+}
+
 /**
  * Bundles the programs for Node.js, unless the existing bundles match their sources.
- * @param {string} root @param {{ programs?: Record<string, string>, into?: string, stopEsbuild?: boolean }} [what] `programs` maps names to
- * entry points. Set `stopEsbuild` only if nothing else in this process uses esbuild.
+ * @param {string} root @param {{ programs?: Record<string, string>, into?: string, inChildProcess?: boolean }} [what] `programs` maps names
+ * to entry points. A process that keeps running should set `inChildProcess`, because it would never get all of a build’s memory back.
  * @returns {Promise<string>} their folder: `into`, or one in the user’s cache if that is not writable
  */
-export async function providePrograms(root, { programs = PROGRAMS, into = 'dist', stopEsbuild = false } = {}) {
+export async function providePrograms(root, { programs = PROGRAMS, into = 'dist', inChildProcess = false } = {}) {
   providePrismaClient(root)
   const dist = path.resolve(root, into)
   const before = readBuilt(dist)
@@ -202,11 +211,15 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
         cause,
       })
     }
-    return providePrograms(root, { programs, into: own, stopEsbuild })
+    return providePrograms(root, { programs, into: own, inChildProcess })
+  }
+  if (inChildProcess) {
+    buildInChildProcess(root, programs, dist)
+    return dist
   }
   // The programs contain the generated sources and their inputs, so fresh programs imply that those are fresh too.
   provideGeneratedSources(root)
-  const { build, stop } = await loadEsbuild(root)
+  const { build } = await loadEsbuild(root)
   // This time is compared with those of files, and tests shift `Date`.
   const began = performance.timeOrigin + performance.now()
   const { metafile, outputFiles } = await build({
@@ -229,8 +242,6 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     metafile: true,
     write: false,
   })
-  // esbuild’s helper process would otherwise keep its memory for as long as `phat start` runs.
-  if (stopEsbuild) await stop()
   const files = outputFiles.map((file) => path.relative(dist, file.path))
   const sources = [...Object.keys(metafile.inputs).filter((file) => !/^(node_modules\/|barrel:)/.test(file)), ...BUILD_TOOL_INPUTS]
   copyNative(root, dist)
