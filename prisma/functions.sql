@@ -36,7 +36,7 @@ BEGIN
   END LOOP;
 END $function$;
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states, 20270105160000_fewer_plans
 CREATE OR REPLACE FUNCTION public.advance_run(change jsonb)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -54,7 +54,7 @@ BEGIN
   RETURN advance_run(parsed);
 END $function$;
 
--- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way, 20261226031048_failed_deliveries, 20261226032140_effect_retries, 20261229200000_queues, 20261230220000_feed_groups, 20261231105000_delivery_policy, 20270102095000_run_states, 20270105160000_fewer_plans
 CREATE OR REPLACE FUNCTION public.advance_run(change run_change)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -71,12 +71,17 @@ BEGIN
   IF NOT FOUND OR current."status" <> ALL(change."from") THEN
     RETURN FALSE;
   END IF;
-  IF change."endedMs" IS NOT NULL AND EXISTS (SELECT 1 FROM "settlement" WHERE "run_id" = current."id"
-      AND "status" IN ('signed', 'broadcast', 'included') AND "slot" IS DISTINCT FROM settled."slot") THEN
-    RETURN FALSE;
+  -- A subquery has an IF of its own. Joined to its precondition with AND, it would be planned again in every call.
+  IF change."endedMs" IS NOT NULL THEN
+    IF EXISTS (SELECT 1 FROM "settlement" WHERE "run_id" = current."id"
+        AND "status" IN ('signed', 'broadcast', 'included') AND "slot" IS DISTINCT FROM settled."slot") THEN
+      RETURN FALSE;
+    END IF;
   END IF;
-  IF change."unlessEffectPending" AND EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
-    RETURN FALSE;
+  IF change."unlessEffectPending" THEN
+    IF EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
+      RETURN FALSE;
+    END IF;
   END IF;
   changed := current;
   IF current."kind" IS NULL THEN
@@ -179,17 +184,20 @@ BEGIN
     DELETE FROM "open_item" WHERE "run_id" = current."id" AND "key" = 'effect/' || change."resendEffect" AND "closed_ms" IS NOT NULL;
   END IF;
   -- Nobody has to look at a run that ended, unless one of its effects is still to be performed.
-  IF changed."ended_ms" IS NOT NULL AND NOT change."setsWake"
-      AND NOT EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
-    wake := NULL;
+  IF changed."ended_ms" IS NOT NULL AND NOT change."setsWake" THEN
+    IF NOT EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
+      wake := NULL;
+    END IF;
   END IF;
   -- A queued run lets the next one start once it no longer blocks. A waiting retry keeps its place, although it blocks no unqueued run.
   changed."turn" := CASE WHEN current."turn" IS NULL THEN NULL
     WHEN change."release" OR changed."status" <> 'due' AND NOT blocks_later_runs(changed) THEN 'passed'
     ELSE COALESCE(change."turn", current."turn") END;
-  IF change."openItems" IS NOT NULL AND (change."openItems" <> '[]' OR EXISTS (SELECT FROM "open_item" WHERE "run_id" = current."id")) THEN
-    PERFORM set_open_items(current."id", current."deployment_id", current."number", change."openItems", at_ms,
-      change."itemsSentMs", change."itemScope");
+  IF change."openItems" IS NOT NULL THEN
+    IF change."openItems" <> '[]' OR EXISTS (SELECT FROM "open_item" WHERE "run_id" = current."id") THEN
+      PERFORM set_open_items(current."id", current."deployment_id", current."number", change."openItems", at_ms,
+        change."itemsSentMs", change."itemScope");
+    END IF;
   END IF;
   IF change."supersedes" IS NOT NULL THEN
     UPDATE "open_item" SET "closed_ms" = at_ms, "closed_as" = 'superseded' WHERE ("run_id", "slot") IN (
