@@ -26,6 +26,36 @@ test('after thousands of others a part is sent anew, and arrives whole', () => {
   expect(send({ early, text })).toEqual([{ early, text }])
 })
 
+test.each([
+  { others: 0, isSame: true },
+  { others: 499, isSame: true },
+  { others: 500, isSame: true },
+  { others: 999, isSame: true },
+  { others: 1_000, isSame: false },
+])('a part that returns after every $others others stays one object: $isSame', ({ others, isSame }) => {
+  const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
+  const send = (part: object) => (unpack(travel(pack([{ part }]))) as [{ part: object }])[0].part
+  const terms = { committee: 4 }
+  const first = send(terms)
+  for (let round = 0; round < 4; round++) {
+    for (let i = 0; i < others; i++) send({ i })
+    const again = send(terms)
+    expect(again).toEqual(terms)
+    expect(again === first).toBe(isSame)
+  }
+})
+
+test('a long text that every call has is sent once, however many others pass', () => {
+  const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
+  const text = 'y'.repeat(600)
+  unpack(pack([{ text }]))
+  for (let i = 0; i < 3_000; i++) {
+    const packed = travel(pack([{ text, run: { i } }]))
+    expect(JSON.stringify(packed)).not.toContain(text)
+    expect(unpack(packed)).toEqual([{ text, run: { i } }])
+  }
+})
+
 test('an argument that returns as a field of another keeps its cached parts', () => {
   const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
   const agreement = { set: [{ price: 1 }], nowMs: 7 }

@@ -4,13 +4,19 @@
  */
 
 /**
- * A value in transit: the id of a cached value, a plain value, a value to cache under `id`, or an object that is packed field by field. An
- * id is a bare number, because it is the most frequent case and structured cloning pays for every object.
+ * A value in transit: the id of a cached value, a plain value, a value to cache under `id`, a cached value that gets the newer `id`, or an
+ * object that is packed field by field. An id is a bare number, because it is the most frequent case and structured cloning pays for every
+ * object.
  */
-export type Packed = number | { value: unknown; id?: number } | { fields: Record<string, Packed> }
+export type Packed = number | { value: unknown; id?: number } | { oldId: number; id: number } | { fields: Record<string, Packed> }
 
 /** The number of cached values. Sender and receiver both evict the oldest id first, so their caches stay in step. */
 const MAX_CACHED_VALUES = 1_000
+/**
+ * A value that is used again after this many newer ones gets a new id, which postpones its eviction. So the terms of a busy deployment stay
+ * one object in the thread, and what members have derived from that object stays cached.
+ */
+const RENEW_AFTER_VALUES = MAX_CACHED_VALUES / 2
 /** Strings shorter than this are not cached, and are sent with every call. */
 const MIN_CACHED_STRING_LENGTH = 500
 
@@ -23,6 +29,8 @@ export function createArgumentPacker(): (args: readonly unknown[]) => Packed[] {
     lastId++
     if (typeof value !== 'string') objects.set(value, lastId)
     else {
+      // The loop relies on the order of insertion, in which a renewed text must be the last.
+      texts.delete(value)
       texts.set(value, lastId)
       for (const [text, id] of texts) {
         if (id > lastId - MAX_CACHED_VALUES) break
@@ -39,7 +47,8 @@ export function createArgumentPacker(): (args: readonly unknown[]) => Packed[] {
     if (isObject && splitObjects.has(value)) return packFields(value)
     if (!isObject && (typeof value !== 'string' || value.length < MIN_CACHED_STRING_LENGTH)) return { value }
     const cachedId = typeof value === 'string' ? texts.get(value) : objects.get(value)
-    return cachedId !== undefined && cachedId > lastId - MAX_CACHED_VALUES ? cachedId : { value, id: remember(value) }
+    if (cachedId === undefined || lastId - cachedId >= MAX_CACHED_VALUES) return { value, id: remember(value) }
+    return lastId - cachedId < RENEW_AFTER_VALUES ? cachedId : { oldId: cachedId, id: remember(value) }
   }
   return (args) =>
     args.map((arg) => {
@@ -55,11 +64,12 @@ export function createArgumentUnpacker(): (args: readonly Packed[]) => unknown[]
   const unpack = (packed: Packed): unknown => {
     if (typeof packed === 'number') return cache.get(packed)
     if ('fields' in packed) return mapFields(packed.fields, unpack)
+    const value = 'oldId' in packed ? cache.get(packed.oldId) : packed.value
     if (packed.id !== undefined) {
-      cache.set(packed.id, packed.value)
+      cache.set(packed.id, value)
       cache.delete(packed.id - MAX_CACHED_VALUES)
     }
-    return packed.value
+    return value
   }
   return (args) => args.map(unpack)
 }
