@@ -154,6 +154,8 @@ describe('Pyth', () => {
     ['with an exponent out of all reason', price({ expo: -2_000_000_000 }), {}, 'feed_incomplete'],
     ['never published', price({ publishTime: 0n }), {}, 'feed_incomplete'],
     ['below zero', price({ price: -1n }), {}, 'feed_incomplete'],
+    ['below zero as a number, as sure as needed', price({ price: -100n, conf: 1n }), { gives: 'decimal' }, 'ok'],
+    ['below zero as a number, less sure than needed', price({ price: -99n, conf: 1n }), { gives: 'decimal' }, 'feed_uncertain'],
     ['too old', price({ publishTime: BigInt(blockS - 4000) }), {}, 'feed_stale'],
   ])('%s', async (_name, feed, config, code) => {
     expect(await codeOf(feed, { ...pyth, ...config })).toBe(code)

@@ -223,6 +223,16 @@ describe('the account', () => {
       { numRuns: 40 },
     )
   })
+  it.each([
+    ['uint8[2][2]', '[[1,2],[3,4]]'],
+    ['(bool a, uint8 b)[2]', '[{"a":true,"b":1},{"a":true,"b":2}]'],
+  ])('pins a fixed recipient after all four words of a free %s', (type, list) => {
+    const callOf = (args: object) => fn(`f(${type} list, address to)`, { args })
+    const dataTo = (to: Hex) => callWith({ calls: [callOf({ list, to })] }, {}, {}).payload.items[0]?.calls[0]?.data ?? '0x'
+    const { rules } = accountOf([callOf({ to: ADA })])
+    expect(rules).toMatchObject([{ pinned: 0b10000, size: 4 + 5 * 32 }])
+    expect([ADA, BOB].map((to) => rules.every((rule) => permits(rule, dataTo(to))))).toEqual([true, false])
+  })
   it('takes an unverified value only as bytes or text', () => {
     expect(
       settle.unverifiedInputs?.(configOf({ calls: [transfer, fn('update(bytes proof, bytes32 key)'), fn('onReport(bytes a, bytes b)')] })),

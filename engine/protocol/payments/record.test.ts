@@ -101,6 +101,11 @@ describe('a failed report', () => {
     ])
   })
 
+  test('leaves a row open if its own run has paid the id with other calls', () => {
+    const own = failed.filter(({ id }) => id === 'b')
+    expect(summarize(pay(own, 'b', 410, { run: runOf(1) }))).toEqual(['b 4100 held safe_items_differ own item of run 1', 'b paid'])
+  })
+
   test('that an outsider delivers after a correction leaves the corrected row open', () => {
     const corrected = poll(failed, 2, [held(requestFor('b', 410))]).filter(({ id }) => id === 'b')
     expect(summarize(pay(corrected, 'b', 4100, { run: runOf(1) }))).toEqual(['b 410 held safe_items_differ own item of run 2', 'b paid'])

@@ -230,6 +230,17 @@ describe('replacing the owner', () => {
     expect(await serve(replaced, deps)).toBe(ACCEPTED)
   })
 
+  test.each([
+    [LIMIT, false],
+    [LIMIT + 1, true],
+    [LIMIT + NONCE_WINDOW, true],
+    [LIMIT + NONCE_WINDOW + 1, false],
+  ])('needs a nonce in the window above the former owner’s: %i is accepted: %s', async (nonce, isAccepted) => {
+    const refusal = `A new owner’s first action must have a number from ${LIMIT + 1} to ${LIMIT + NONCE_WINDOW}, not ${nonce}.`
+    const task = next(guarded, 0, {}, { ...AB, owner: NEW_OWNER, edit: { nonce } })
+    expect(await serve(task, nodeDeps())).toBe(isAccepted ? ACCEPTED : refusal)
+  })
+
   test('leaves the former owner nothing to sign', async () => {
     const deps = await afterServing(replaced)
     expect(await serve({ ...replaced, newestAct: actOf(guarded, 'pause', LIMIT + 2) }, deps)).toBe(NOT_OWNER)

@@ -1,4 +1,8 @@
+import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
+import { catalogue } from '../../protocol/delivery/workflows.fixture'
+import { graphSchema } from '../../workflow/graph/graph'
+import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
 import { feedWrite, rowGraph } from '../coordinator/queue.fixture'
 import { idOf } from '../testing/stand-ins.fixture'
 import { openStoredDeployments } from '../testing/stored-deployments.fixture'
@@ -8,8 +12,8 @@ const { store, deploy, depsAt, addRun, addSettlement } = await openStoredDeploym
 const blockAt = (number: bigint) => ({ number, hash: idOf(Number(number)), timeMs: 0 })
 
 /** Watches a chain with a block each second, whose final block is 80 blocks behind block 1,000. Each check is of a new run’s reports. */
-async function setUp(tag = 'finalized') {
-  const { id } = await deploy(rowGraph(feedWrite))
+async function setUp(tag = 'finalized', graph = rowGraph(feedWrite)) {
+  const { id } = await deploy(graph)
   const chain = {
     settings: { blockTimeMs: 1_000, finality: { tag, confirmations: 80, timeoutMs: 3_600_000 } },
     final: vi.fn(async () => blockAt(920n)),
@@ -50,6 +54,16 @@ test.each([
   const { run, settling } = await (await setUp()).watch(7, [919, 920, 921], delivered)
   expect([settling, (await store.settlements(run)).map(({ status }) => status)]).toEqual([1, ['final', 'final', 'included']])
   expect(await store.run(run)).toMatchObject({ wakeMs })
+})
+
+test.each([
+  ['were delivered', true, ['final', 'final', 'included']],
+  ['failed, and can still be delivered', false, ['included', 'included', 'included']],
+])('under 3 chosen confirmations, reports that are 4, 3 and 2 blocks deep and %s', async (_, delivered, statuses) => {
+  const upkeep = graphSchema.parse(JSON.parse(readFileSync('public/templates/upkeep.json', 'utf8')))
+  const { watch } = await setUp('finalized', setConfirmations(upkeep, catalogue, 3))
+  const { run } = await watch(0, [996, 997, 998], delivered)
+  expect((await store.settlements(run)).map(({ status }) => status)).toEqual(statuses)
 })
 
 test('the monitor tries once to finish a run whose reports become final together, and leaves a failed one to its coordinator', async () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
-import { bundleOf } from '../../analysis/rehearse/record.fixture'
+import { bundleOf, graphOf } from '../../analysis/rehearse/record.fixture'
 import { triggerOf } from '../../protocol/schedule/due'
+import { payListSettings } from '../compile/safe-calls.fixture'
 import { catalogue, pack } from '../graph/custom/custom.fixture'
 import type { Graph } from '../graph/graph'
 import { listDiscardedState } from './discarded-state'
@@ -29,6 +30,24 @@ it.each<[string, Payout, string[]]>([
   ['another schedule', { nodes: { tick: ['cron'] } }, []],
 ])('compares a Dedupe before a call with %s', (_, change, expected) => {
   expect(discarded(payoutGraph(), payoutGraph(change))).toEqual(expected)
+})
+
+it.each([
+  ['the same rows under a filter', '$.invoices[?@.approved == true]', []],
+  ['the rows of another table', '$.refunds[*]', ['pay ids: pay']],
+])('compares the ids of a pay list with %s', (_, path, expected) => {
+  const listAt = (path: string) =>
+    graphOf(
+      {
+        start: ['manual'],
+        api: ['http-fetch', { url: 'https://api.example.com/books' }],
+        pick: ['json-select', { path, take: 'all', as: 'json' }],
+        agree: ['identical'],
+        pay: ['safe-calls', payListSettings()],
+      },
+      'start.run>api.run api.body>pick.json pick.value>agree.value agree.value>pay.items',
+    )
+  expect(discarded(listAt('$.invoices[*]'), listAt(path))).toEqual(expected)
 })
 
 it('lists all state before a call in a changeover, and offers no rename', () => {

@@ -366,6 +366,37 @@ test('a transfer records the paydays that it may have missed, and a new owner en
   expect(paydays.rows).toEqual([{ from_ms: 20, until_ms: 50, cause: 'transfer' }])
 })
 
+test.each([
+  ['only the next nonce is too high', { 5: 'open', 6: 'open' }, { released: 0, next: 7, kept: [5, 6] }],
+  ['open nonces follow a missing one', { 5: 'open', 7: 'open', 8: 'open' }, { released: 2, next: 6, kept: [5] }],
+  ['the first nonce after the missing one is mined', { 7: 'mined', 8: 'open' }, { released: 0, next: 9, kept: [7, 8] }],
+  ['a later nonce is mined', { 7: 'open', 8: 'mined' }, { released: 0, next: 9, kept: [7, 8] }],
+])('a node has mined 5 nonces, and a gap is closed only if it does not lag: %s', async (chain, statuses, expected) => {
+  const account = { chain, address: zeroAddress }
+  await store.openAccount({ ...account, nextNonce: 9, genesis: word('01') })
+  for (const [nonce, status] of Object.entries(statuses))
+    await insert('nonce', { ...account, nonce, purpose: 'feed', ref: nonce, status, '"to"': zeroAddress, data: '0x', created_ms: 0 })
+  const released = await store.closeGap(account, 5)
+  const { rows } = await client.query('select nonce from nonce where chain = $1 order by 1', [chain])
+  const next = (await store.account(chain, zeroAddress))?.nextNonce
+  expect({ released, next, kept: rows.map(({ nonce }) => nonce) }).toEqual(expected)
+})
+
+test('the releases of held values outlast a pause, and end with their version', async () => {
+  const [id, owner] = [word('e1'), word('e2')]
+  const versionOf = (n: number) => ({ version: { n, bundleId: id, bundleText: '' } })
+  async function releasesAfter(action: string, nonce: number, fields: object) {
+    const signed = { act: { instance: 'test', action, owner, nonce }, signature: '0x' }
+    const deployment = { id, status: 'running', stakePha: 1, nextMs: null, ...fields }
+    expect(await store.applyAct({ signed, message: '', atMs: 50, balancePha: 0, deployment })).toBe('applied')
+    return (await client.query('select releases from deployment where id = $1', [id])).rows[0].releases
+  }
+  await releasesAfter('deploy', 1, versionOf(1))
+  await client.query(`update deployment set releases = '["release"]' where id = $1`, [id])
+  expect(await releasesAfter('pause', 2, { status: 'paused' })).toEqual(['release'])
+  expect(await releasesAfter('upgrade', 3, versionOf(2))).toBeNull()
+})
+
 test('the activity has the controllers, the checked problems, the oldest failing effect and the items that are work', async () => {
   const { id, runs } = await addDeployment(client, { count: 3 })
   await insert('owner', { key: id, balance_pha: 0, created_ms: 0 })
