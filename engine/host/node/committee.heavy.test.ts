@@ -6,7 +6,7 @@ import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixtu
 import { feedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS, POOL_ADDRESS } from '../../contracts/addresses.gen'
 import { digestOf } from '../../protocol/offences/equivocation'
-import { currentVersion } from '../../runtime/signer-sets/registered-sets'
+import { readCurrentSet } from '../../runtime/testing/anchor.fixture'
 import {
   bundleOf,
   deployGraph,
@@ -174,8 +174,7 @@ test('an upgrade replaces a lost key by the pool’s member at the same feed, wh
   const signed = installation.owner.upgrade(deployment, { ...termsOf(bundle, 4), ...runBy([a, b, c, fifth]) })
   await installation.engine.deploy({ signed, bundleText: bundle.text, name: graph.name })
   const evidence = await settle()
-  const chain = installation.engine.chains.get(LOCAL_CHAIN)
-  expect(chain && (await currentVersion(chain, ANCHOR_ADDRESS, deployment))).toBe(2)
+  expect(await readCurrentSet(installation, deployment)).toMatchObject({ version: 2 })
 
   // Whoever holds the key outside the node can sign what its journal would refuse.
   const signedBy = (report: (typeof evidence.reports)[number]) => {

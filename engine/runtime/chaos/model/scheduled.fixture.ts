@@ -8,8 +8,8 @@ import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { scheduledKey, triggerOf } from '../../../protocol/schedule/due'
 import { type Graph, graphSchema } from '../../../workflow/graph/graph'
 import { loadVersion } from '../../runs/load'
-import { newRun } from '../../runs/new-run'
 import { feedGraph, type TestOwner } from '../../testing/installation.fixture'
+import { startDueRun } from '../../testing/runs.fixture'
 import { CHAIN, type ModelChain } from './chain.fixture'
 import type { ModelEngine } from './engine.fixture'
 
@@ -59,9 +59,7 @@ export const createScheduler = (engine: ModelEngine, chain: ModelChain, origin: 
     const dueMs = trigger?.next(atMs - 4_000)
     if (!trigger || !dueMs) throw new Error('The workflow has no schedule.')
     const start = { deployment, version, triggerKey: scheduledKey(trigger.brick, dueMs), input: trigger.input(dueMs), dueMs, atMs }
-    const due = newRun({ ...start, exclusive: true })
-    await deps.store.startRun(due)
-    return due.run
+    return startDueRun(deps.store, { ...start, exclusive: true })
   },
   runsOf: ({ deployment }: ScheduledSubject) => engine.store.runs({ deployment, limit: 1_000 }),
   paid: async ({ payroll }: ScheduledSubject) => (await chain.paidIds(payroll)).length,
