@@ -25,7 +25,6 @@ const specs = [
 ]
 
 let opened: Awaited<ReturnType<typeof openProfiledChains>>
-/** The chains run concurrently, because each one spends most of its time waiting for blocks and for cached gas prices to expire. */
 const journeys = new Map<ChainProfile, Promise<{ chain: ProfiledChain; comparisons: Comparison[] }>>()
 
 /** Sets up a chain, and runs a feed and a call: for the first time, again at the usual fee, and at the peak fee. */
@@ -40,15 +39,15 @@ async function runJourney(chain: ProfiledChain) {
 
 beforeAll(async () => {
   opened = await openProfiledChains(specs)
-  for (const chain of opened.chains) journeys.set(chain.profile, runJourney(chain))
-  // A failure is reported by the test that awaits the journey.
-  for (const journey of journeys.values()) journey.catch(() => {})
 })
 afterAll(() => opened?.close())
 
+/** Runs a chain’s journey once, for the first test that needs it. */
 function journeyOf(profile: ChainProfile) {
-  const journey = journeys.get(profile)
-  assert(journey)
+  const chain = opened.chains.find((one) => one.profile === profile)
+  assert(chain)
+  const journey = journeys.get(profile) ?? runJourney(chain)
+  journeys.set(profile, journey)
   return journey
 }
 
@@ -59,14 +58,18 @@ function expectQuoted({ name }: ChainProfile, comparisons: readonly Comparison[]
   expect(comparisons.filter(({ ratio }) => !(Math.abs(ratio - 1) <= 0.1))).toEqual([])
 }
 
-test.each(specs)('$profile.name is set up, and settles a feed and a call at its usual and peak fee as quoted', async ({ profile }) => {
-  const { chain, comparisons } = await journeyOf(profile)
-  expectQuoted(profile, comparisons)
-  expect(chain.node.charges.filter(({ isSuccess }) => !isSuccess)).toEqual([])
-  // Providers choose their own fee cap, so only a rejection reveals it. The first attempt must meet every other rule.
-  expect(chain.node.rejections.filter((message) => !message.includes('exceeds the configured cap'))).toEqual([])
-  if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
-})
+// A journey mostly waits for blocks and for cached gas prices to expire. Vitest runs five at a time; all at once overload the one engine.
+test.concurrent.each(specs)(
+  '$profile.name is set up, and settles a feed and a call at its usual and peak fee as quoted',
+  async ({ profile }) => {
+    const { chain, comparisons } = await journeyOf(profile)
+    expectQuoted(profile, comparisons)
+    expect(chain.node.charges.filter(({ isSuccess }) => !isSuccess)).toEqual([])
+    // Providers choose their own fee cap, so only a rejection reveals it. The first attempt must meet every other rule.
+    expect(chain.node.rejections.filter((message) => !message.includes('exceeds the configured cap'))).toEqual([])
+    if (profile !== OPERATOR_CHAIN) expect((await chain.settings())?.settings?.finality.tag).toBe(profile.finality.value.tag)
+  },
+)
 
 test('a new feed fits under Polygon’s fee cap at the peak fee, by giving up its gas margin', async () => {
   const { chain } = await journeyOf(PROFILES.polygon)
