@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { concat, decodeAbiParameters, encodeAbiParameters, type Hex, parseAbiParameters, slice, toFunctionSelector } from 'viem'
+import { concat, decodeAbiParameters, encodeAbiParameters, type Hex, parseAbiParameters, size, slice, toFunctionSelector } from 'viem'
 import { describe, expect, it } from 'vitest'
 import { decodeSafePayload } from '../../bricks/kit/safe/payload'
 import { createMemoryChain } from '../../engine/contracts/memory-chain.fixture'
@@ -24,6 +24,8 @@ const RUNS = process.env.PHAT_TEST_FULL === '1' ? 200 : 15
 const CONTRACT = `0x${'77'.repeat(20)}`
 const API = 'https://api.example/data'
 const PORT = 'given'
+/** A Safe enforces a fixed argument, and can do so only within this many bytes. */
+const MAX_PINNED_BYTES = 1_024
 
 const UINT: AbiType = { kind: 'integer', signed: false, bits: 256 }
 const TYPES = [UINT, { kind: 'list', of: UINT, length: undefined }, ...fc.sample(anyType(3), { seed: SEED, numRuns: 22 })]
@@ -93,10 +95,12 @@ const PLACES = {
     encoded: ({ payload }) => bytesArgument(payload, 'bytes32, bytes, bytes', 1),
   },
   'Safe calls': {
+    pinsFixedValues: true,
     build: ({ add, run, signature, given }) => add('safeCalls', safeCalls(signature, {}), { run, given }),
     encoded: safeArguments,
   },
   'a fixed argument of Safe calls': {
+    pinsFixedValues: true,
     isSetting: true,
     build: ({ add, run, signature, given }) => add('safeCalls', safeCalls(signature, { given }), { run }),
     encoded: safeArguments,
@@ -119,9 +123,13 @@ const WAYS = {
   wired: ({ add, type, text }) => ({ given: add('constant', { type: wireType(type), value: text }).value }),
   'wired from JSON': ({ add, run, type, text, readsBeforeAgreement }) => {
     const as = { integer: 'decimal', string: 'text', list: 'json', tuple: 'json' }[type.kind] ?? type.kind
-    const size = type.kind === 'bytes' && type.size !== undefined
-    const selected = add('jsonSelect', { path: '$.given', as: size ? 'text' : as }, { json: add('httpFetch', { url: API }, { run }).body })
-    const value = size ? add('decode', { format: 'hex', size: type.size }, { value: selected.value }).value : selected.value
+    const hasSize = type.kind === 'bytes' && type.size !== undefined
+    const selected = add(
+      'jsonSelect',
+      { path: '$.given', as: hasSize ? 'text' : as },
+      { json: add('httpFetch', { url: API }, { run }).body },
+    )
+    const value = hasSize ? add('decode', { format: 'hex', size: type.size }, { value: selected.value }).value : selected.value
     return {
       given: readsBeforeAgreement ? value : add('identical', {}, { value }).value,
       reply: `{"given": ${type.kind === 'string' ? JSON.stringify(text) : text}}`,
@@ -173,7 +181,11 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
     const property = fc.asyncProperty(anyCall, async ({ index, value }) => {
       const text = spell(TYPES[index], value, SPELLINGS[spelling])
       const { decoded, messages } = await enter(place, way, index, text)
-      expect(decoded, `${solidityType(TYPES[index])}: ${text}\n${messages}`).toBe(digestOf(TYPES[index], value))
+      const isPinned = place.pinsFixedValues && way !== 'wired from JSON'
+      const isTooLong = isPinned && size(encodeAbiParameters(parseAbiParameters(solidityType(TYPES[index])), [value])) > MAX_PINNED_BYTES
+      const expected = isTooLong ? undefined : digestOf(TYPES[index], value)
+      expect(decoded, `${solidityType(TYPES[index])}: ${text}\n${messages}`).toBe(expected)
+      if (isTooLong) expect(messages).toContain('beyond the first 1,024 bytes')
     })
     const examples = [[{ index: 0, value: 8453n }], [{ index: 1, value: [5000n, 3000n, 2000n] }]]
     await fc.assert(property, { numRuns: RUNS, examples })
