@@ -8,13 +8,13 @@ import { driveRun } from '../coordinator/drive'
 import { chainOf } from '../deps'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../member/counter.fixture'
-import { settleRun } from '../member/drive.fixture'
+import { observeRun, settleRun } from '../member/drive.fixture'
 import { CHAIN } from '../member/fake-deps.fixture'
 import { openAccount } from '../relayer/open-account'
 import { deploymentOfTask, loadVersion } from '../runs/load'
 import { handOver } from '../signer-sets/handover-loop'
 import { approvedBy, TWO_OF_THREE } from '../testing/approvers.fixture'
-import { bundleOf, deployGraph, termsOf } from '../testing/installation.fixture'
+import { bundleOf, deployGraph, pressRun, termsOf } from '../testing/installation.fixture'
 import { ACCEPTING, placeReceiver, revertingWith } from '../testing/receivers.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
 import { openHome } from '../use-cases/recovery/installations.fixture'
@@ -111,6 +111,15 @@ test('simulated workers have a state to carry, and operators who start afresh ha
   expect(await base.installation.engine.hasStateToCarry(id)).toBe(true)
   await upgradeTo(base, id, counterGraph(base), onOperators)
   expect(await base.installation.engine.hasStateToCarry(id)).toBe(false)
+})
+
+test('a copy does not carry the state while a run of the simulated workers has not been signed yet', async () => {
+  const id = await deployGraph(base.installation, counterGraph(base), 4, secondGeneration())
+  await expectCount(base, id, 1)
+  const run = await pressRun(base.installation, id)
+  await vi.waitFor(async () => expect(await observeRun(base, run)).toMatchObject({ status: 'attesting' }), 30_000)
+  await upgradeTo(base, id, counterGraph(base), carrying)
+  await expect(sendCopies(id)).rejects.toMatchObject(MAY_STILL_CHANGE)
 })
 
 test('a copy does not carry the state while the last call of the simulated workers is undelivered', async () => {
