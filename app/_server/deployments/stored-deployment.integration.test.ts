@@ -261,12 +261,13 @@ describe('a deployment that pays from a Safe', () => {
       ])
       runs.push({ id: runId, lastSeq: 1, endedMs: 5n })
     }
-    // The tokens have no code, so their symbols are asked for again after half a minute.
+    // Symbols that could not be read are asked for again after half a minute.
+    const tryCall = vi.spyOn(installation().chains.get(CHAIN), 'tryCall').mockRejectedValue(NODE_DOWN)
     const first = await findResultLines(db, runs)
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000)
     const asked = new Set()
     let askedBeforeReply: unknown[] | undefined
-    vi.spyOn(installation().chains.get(CHAIN), 'tryCall').mockImplementation(async ({ to }) => {
+    tryCall.mockImplementation(async ({ to }) => {
       asked.add(to)
       await setImmediate()
       askedBeforeReply ??= [...asked]
