@@ -4,7 +4,8 @@ import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
 const root = path.resolve(import.meta.dirname, '..')
-const manual = readFileSync(path.join(root, 'docs/typescript.md'), 'utf8')
+const PAGES = ['docs/typescript.md', 'docs/reference/sdk-recipes.md']
+const manual = PAGES.map((file) => readFileSync(path.join(root, file), 'utf8')).join('\n')
 /** The manual’s examples, by the file name in their first line. */
 const examples = new Map([...manual.matchAll(/^```ts\n\/\/ (\S+)\n(.*?)^```/gms)].map(([, name = '', code = '']) => [name, code]))
 

@@ -49,10 +49,11 @@ if (!process.exitCode) {
   update('app/_graph/marks/icons.gen.ts', renderIcons(bricks))
   update('app/_editor/palette/next-bricks.gen.ts', renderNextBricks(root, bricks))
   update('bricks/README.md', renderBrickIndex(bricks))
-  update('docs/errors.md', renderErrorIndex(codeGroups))
-  update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))
+  update('docs/reference/errors.md', renderErrorIndex(codeGroups))
+  const editorPage = 'docs/reference/editor-reference.md'
+  update(editorPage, renderShortcuts(readFileSync(path.join(root, editorPage), 'utf8'), commands))
   for (const [page, parts] of Object.entries(await renderReference())) {
-    const file = `docs/${page}.md`
+    const file = `docs/reference/${page}.md`
     update(file, fillGenerated(file, readFileSync(path.join(root, file), 'utf8'), parts))
   }
 }

@@ -8,7 +8,7 @@ import { type Consumers, loadConsumers } from './consumers.fixture'
 
 /** Safe wants its owners’ signatures in the order of their addresses. */
 const OWNERS = keysOf('safe owner', 3).toSorted((a, b) => (a.address < b.address ? -1 : 1))
-const manual = readFileSync(new URL('../../docs/contracts.md', import.meta.url), 'utf8')
+const manual = readFileSync(new URL('../../docs/reference/feed-groups.md', import.meta.url), 'utf8')
 
 /** Returns the calldata that the manual tells a multisig’s owners to paste. */
 function calldataTo(action: 'freeze' | 'unfreeze'): Hex {

@@ -28,7 +28,7 @@ function watchForRed(page: Page) {
 }
 
 test('the manual’s first workflow is built by hand with nothing red, and pays out once in three runs', async ({ page }) => {
-  const { label, unusedLabels } = readLabels('docs/getting-started.md', 'Build your first workflow')
+  const { label, unusedLabels } = readLabels('docs/editor.md', 'Build your first workflow')
   const button = (name: string) => page.getByRole('button', { name: label(name), exact: true }).first()
   const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
   const countPayouts = () => chain.readContract({ address: SAMPLE_CONSUMERS.payout, abi, functionName: 'payoutCount' })

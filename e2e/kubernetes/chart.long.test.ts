@@ -1,4 +1,5 @@
-// Follows docs/scaling.md on a real control plane. No container runs: pods are processes. Each test continues from the one before.
+// Follows docs/reference/kubernetes.md on a real control plane. No container runs: pods are processes.
+// Each test continues from the one before.
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

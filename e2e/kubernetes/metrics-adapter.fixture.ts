@@ -9,7 +9,7 @@ const GROUP = 'external.metrics.k8s.io'
 const API_VERSION = `${GROUP}/v1beta1`
 const METRIC = 'phat_engine_backlog'
 
-/** Applies the rule in docs/scaling.md: the minimum over a release’s engines. Undefined if none reports the metric. */
+/** Applies the rule in docs/reference/kubernetes.md: the minimum over a release’s engines. Undefined if none reports the metric. */
 export async function readBacklog(kubelet: Kubelet, release: string): Promise<number | undefined> {
   const engines = kubelet.ready('engine').filter(({ pod }) => pod.metadata.labels['app.kubernetes.io/instance'] === release)
   const scrapes = await Promise.allSettled(engines.map(async ({ url }) => (await fetch(`${url}/metrics`)).text()))

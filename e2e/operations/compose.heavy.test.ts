@@ -52,7 +52,7 @@ function configure({ shell = {}, file, args = [] }: { shell?: Variables; file?: 
 
 /** Gives each variable of the manual a value of its own, except those that only other commands than `phat start` read. */
 function documentedSettings(): Variables {
-  const [tables = ''] = readFileSync(path.join(ROOT, 'docs/configuration.md'), 'utf8').split('### Variables for CLI commands')
+  const [tables = ''] = readFileSync(path.join(ROOT, 'docs/reference/configuration.md'), 'utf8').split('### Variables for CLI commands')
   const names = [...tables.matchAll(/^\| `([A-Z0-9_]+)`/gm)].map(([, name]) => name)
   expect(names).toContain('PHAT_RELAYER_SIGNER')
   return { ...Object.fromEntries([...names, 'PHAT_DEBUG'].map((name) => [name, `{"${name}": "a #value"}`])), PORT: '8080' }

@@ -71,7 +71,7 @@ export async function checkPages(page: Page, url: string): Promise<void> {
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(new RegExp(`^${url}/s#`))
 
   await page.goto(`${url}/docs/operating#storage`)
-  await expect(page).toHaveURL(`${url}/docs/monitoring#data-retention`)
+  await expect(page).toHaveURL(`${url}/docs/data-retention#how-long-runs-are-kept`)
 
   await page.goto(`${url}/docs/bricks/script`)
   await page.getByRole('button', { name: 'Run it' }).click()

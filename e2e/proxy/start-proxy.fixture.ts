@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, request } from '@playwright/test'
 
-const manual = readFileSync(path.resolve(import.meta.dirname, '../../docs/install.md'), 'utf8')
+const manual = readFileSync(path.resolve(import.meta.dirname, '../../docs/reference/reverse-proxy.md'), 'utf8')
 // Debian keeps nginx where only root looks.
 const PATH = `${process.env.PATH}${path.delimiter}/usr/sbin`
 const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${kind};`).join(' ')

@@ -117,7 +117,7 @@ test('a bare brick id has the ports, settings and defaults that it had in ea3962
     'decode has another default for types',
     'evm-read has another default for function',
     'evm-read has another default for event',
-    // This corrects a wrong result: on a chain that mines on demand, `finalized` stays at an old block. docs/upgrading.md announces it.
+    // This corrects a wrong result: on a chain that mines on demand, `finalized` stays at an old block. The release notes announce it.
     'evm-read has another default for finality',
     // That default was ipfs.io, which no longer serves programs, so no working call relies on it. The released versions keep it.
     'storage-read has another default for gateway',

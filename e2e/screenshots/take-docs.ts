@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Browser, Page } from '@playwright/test'
 import { readLabels } from '../doc-labels'
@@ -10,7 +10,12 @@ const root = path.resolve(import.meta.dirname, '../..')
 const VIEWPORT = { width: 1440, height: 900 }
 const STEP_TIMEOUT_MS = 120_000
 
-const fileOf = (name: string) => (name === 'readme' ? 'README.md' : `docs/${name}.md`)
+function fileOf(name: string): string {
+  if (name === 'readme') return 'README.md'
+  const reference = `docs/reference/${name}.md`
+  return existsSync(path.join(root, reference)) ? reference : `docs/${name}.md`
+}
+
 const markdownOf = (name: string) => readFileSync(path.join(root, fileOf(name)), 'utf8')
 
 /**

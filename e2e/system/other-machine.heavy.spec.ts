@@ -59,7 +59,8 @@ async function stop(typed: Typed) {
 
 test('by the manual: a backup while runs are under way is restored in another folder, and the next run settles there', async () => {
   const { at, type, graph, allow } = await open()
-  const [backUp = '', restore = ''] = commandsOf('backup', 'Backup')
+  const [backUp = ''] = commandsOf('backup', 'Make a backup')
+  const [restore = ''] = commandsOf('backup', 'Restore')
   const original = type('old', 'npx --no-install phat start', allow)
   const old = await apiOf(original)
   await old('workflows', { graph })

@@ -1,4 +1,4 @@
-# “Kubernetes” in docs/scaling.md explains how to build the image and create the Secret.
+# docs/reference/kubernetes.md explains how to build the image and create the Secret.
 image:
   # Required. Build it from packaging/Dockerfile.
   repository: ""

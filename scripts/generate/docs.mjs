@@ -48,7 +48,7 @@ const codeTable = (codes) =>
   )
 
 /**
- * Renders docs/errors.md.
+ * Renders docs/reference/errors.md.
  * @param {readonly CodeGroup[]} groups
  */
 export function renderErrorIndex(groups) {
@@ -61,13 +61,15 @@ export function renderErrorIndex(groups) {
 }
 
 /**
- * Replaces the last section of docs/editor.md with the commands that have a shortcut.
+ * Replaces the last section of docs/reference/editor-reference.md with the commands that have a shortcut.
  * @param {string} guide the page's current text @param {readonly Pick<Command, 'title' | 'group' | 'keys'>[]} commands
  */
 export function renderShortcuts(guide, commands) {
   const [before, section] = guide.split(SHORTCUTS_HEADING)
   if (section === undefined || /^## /m.test(section))
-    throw new Error(`The last section of docs/editor.md must be “${SHORTCUTS_HEADING.trim()}”, because it is generated.`)
+    throw new Error(
+      `The last section of docs/reference/editor-reference.md must be “${SHORTCUTS_HEADING.trim()}”, because it is generated.`,
+    )
   const bound = commands.filter(({ keys }) => keys !== undefined)
   const sections = [...new Set(bound.map(({ group }) => group))].map((group) => {
     const rows = bound

@@ -16,9 +16,10 @@ const READ_FILES = [
   'e2e/released/releases',
   'scripts/checks/root-addresses',
 ]
-const READ_BY_SDK_TESTS = /^(docs\/typescript\.md|package\.json)$|^public\/(templates|template-parameters|custom-bricks)\//
+const READ_BY_SDK_TESTS =
+  /^(docs\/(typescript|reference\/sdk-recipes)\.md|package\.json)$|^public\/(templates|template-parameters|custom-bricks)\//
 const READ_BY_SOLIDITY_TESTS = /^(docs\/contracts\.md$|(packaging\/contracts|e2e\/solidity|engine\/contracts\/interfaces)\/)/
-const READ_BY_OPERATIONS_TESTS = /^(docs\/(configuration|monitoring)\.md|packaging\/compose\.yaml)$/
+const READ_BY_OPERATIONS_TESTS = /^(docs\/(monitoring|reference\/(configuration|health-states))\.md|packaging\/compose\.yaml)$/
 const PRODUCT =
   /^(app|bricks|docs|engine|prisma|public|scripts\/(build|generate))\/|^(scripts\/load-env-files\.mjs|next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
 const ONLY_TESTED = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/bench\//

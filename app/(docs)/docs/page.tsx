@@ -1,6 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import type { Metadata } from 'next'
-import { pageGroups } from '../../_features/docs/manual/pages'
+import { referenceGroups } from '../../_features/docs/manual/reference-pages'
+import { taskGroups } from '../../_features/docs/manual/task-pages'
 import { docsTexts } from '../../_features/docs/texts'
 import { BrickTile } from '../../_graph/marks/brick-icon'
 import { HoverPrefetchLink } from '../../_ui/controls/hover-prefetch-link'
@@ -15,14 +16,14 @@ export default function DocsPage() {
   return (
     <PageBody>
       <PageHeader title={docsTexts.title} text={docsTexts.lead} />
-      {pageGroups.map(({ title, pages }) => (
+      {taskGroups.map(({ title, pages }) => (
         <section key={title} aria-label={title} className="flex flex-col gap-2">
           <h2 className="font-strong text-md">{title}</h2>
           <ul className="grid gap-4 sm:grid-cols-2 xl:grid-cols-4">
             {pages.map((page) => (
-              <li key={page.href}>
+              <li key={page.id}>
                 <HoverPrefetchLink
-                  href={page.href}
+                  href={`/docs/${page.id}`}
                   className="group flex h-full items-start gap-3 rounded-3 border border-line bg-panel p-4 transition-colors duration-hover hover:border-line-strong hover:bg-raised"
                 >
                   <BrickTile name={page.icon} />
@@ -37,6 +38,29 @@ export default function DocsPage() {
           </ul>
         </section>
       ))}
+      <section aria-label={docsTexts.reference} className="flex flex-col gap-2">
+        <h2 className="font-strong text-md">{docsTexts.reference}</h2>
+        <div className="gap-4 rounded-3 border border-line bg-panel p-4 pb-0 sm:columns-2 xl:columns-4">
+          {referenceGroups.map(({ title, pages }) => (
+            <div key={title} className="break-inside-avoid pb-4">
+              <h3 className="pb-1 font-strong text-sm">{title}</h3>
+              <ul>
+                {pages.map((page) => (
+                  <li key={page.id}>
+                    <HoverPrefetchLink
+                      href={`/docs/${page.id}`}
+                      title={page.text}
+                      className="block py-1 text-ink-2 text-sm hover:text-accent"
+                    >
+                      {page.title}
+                    </HoverPrefetchLink>
+                  </li>
+                ))}
+              </ul>
+            </div>
+          ))}
+        </div>
+      </section>
       <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_var(--size-facts)]">
         <Card title={words.title} hint={words.hint} flush>
           <dl>

@@ -95,7 +95,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
         </div>
         {brick && (
           <ButtonLink
-            href={definition ? '/docs/reuse#custom-bricks' : `/docs/bricks/${brick.id}`}
+            href={definition ? '/docs/sub-workflows' : `/docs/bricks/${brick.id}`}
             variant="ghost"
             square
             aria-label={editorTexts.inspector.help}

@@ -129,7 +129,7 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
         </section>
         {cost !== undefined && (
           <p className="text-ink-2 text-xs">
-            <TextLink href="/docs/reuse#gas-cost" target="_blank" className="underline">
+            <TextLink href="/docs/template-reference#gas-cost-of-a-template" target="_blank" className="underline">
               {texts.cost.label}
             </TextLink>
             , {texts.cost.basis}: <strong className="font-strong text-ink">{cost}</strong>

@@ -149,7 +149,7 @@ function Profile({ survey: { profile, symbol } }: { survey: ChainSurvey }) {
   return (
     <section aria-label={labels.title} className="flex flex-col gap-1">
       <p className="text-warn text-xs">
-        {labels.untested} <TextLink href="/docs/chains#preset-profiles">{labels.sources}</TextLink>
+        {labels.untested} <TextLink href="/docs/chain-presets#preset-profiles">{labels.sources}</TextLink>
       </p>
       <KeyValue
         dense

@@ -35,7 +35,7 @@ export function SourcesCard({ sources: { window, list }, chains }: Pick<Deployme
     ? texts.window(window.runs, formatUtc(window.fromMs).slice(0, 16), `${formatUtc(window.toMs).slice(0, 16)} UTC`)
     : texts.noWindow
   return (
-    <Card flush title={texts.title} hint={hint} end={<TextLink href="/docs/monitoring#deployment-statistics">{texts.method}</TextLink>}>
+    <Card flush title={texts.title} hint={hint} end={<TextLink href="/docs/statistics#deployment-statistics">{texts.method}</TextLink>}>
       <Table caption={texts.title} columns={columns} rows={list} rowKey={({ node, name, symbol }) => `${node} ${name} ${symbol}`} />
     </Card>
   )

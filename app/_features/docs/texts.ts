@@ -3,6 +3,7 @@ export const docsTexts = {
   title: 'Docs',
   lead: 'Learn how to build oracle workflows, deploy them to EVM chains and operate an installation.',
   manual: 'Manual',
+  reference: 'Reference',
   contents: 'On this page',
   before: 'Previous',
   after: 'Next',

@@ -17,7 +17,7 @@ test('it names the pool’s chain and whole address, the command that joins it, 
     'npx --no-install phat node join-pool',
     url,
     'What a bond does not prove',
-    '/docs/nodes#what-a-bond-does-not-prove',
+    '/docs/open-pool#what-a-bond-does-not-prove',
   ])
     expect(html).toContain(text)
 })

@@ -33,7 +33,7 @@ export function PoolCard({ pool, url, chains }: Pick<NodeOperatorList, 'pool'> &
         <p>{texts.join}</p>
         <CodeBlock wrap label={texts.joinLabel} text={`npx --no-install phat node join-pool --at ${url} ${rpcFlag(chain, chains)}`} />
         <p>{texts.terms}</p>
-        <TextLink href="/docs/nodes#what-a-bond-does-not-prove" className="self-start">
+        <TextLink href="/docs/open-pool#what-a-bond-does-not-prove" className="self-start">
           {texts.limits}
         </TextLink>
       </div>

@@ -28,7 +28,7 @@ export function ModelCard() {
     <Card title={texts.title}>
       <p className="mb-3 text-ink-2 text-xs">
         {texts.lead}{' '}
-        <TextLink href="/docs/importing#optional-language-model-llm" className="underline">
+        <TextLink href="/docs/drafting#optional-language-model-llm" className="underline">
           {texts.manual}
         </TextLink>
       </p>

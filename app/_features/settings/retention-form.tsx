@@ -66,7 +66,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
     >
       <p className="text-ink-2 text-xs">
         {texts.lead}{' '}
-        <TextLink href="/docs/monitoring#data-retention" className="underline">
+        <TextLink href="/docs/data-retention#how-long-runs-are-kept" className="underline">
           {texts.manual}
         </TextLink>
       </p>

@@ -69,7 +69,7 @@ export function Controls({ view }: { view: SimulationView }) {
         <TextLink href="/network/governance">{governanceTexts.title}</TextLink>
         <TextLink href="/network/strikes">{texts.strikes.title}</TextLink>
         <TextLink href="/network/experiment">{texts.experiment.title}</TextLink>
-        <TextLink href="/docs/concepts#simulator">{texts.about}</TextLink>
+        <TextLink href="/docs/simulator">{texts.about}</TextLink>
       </span>
     </div>
   )

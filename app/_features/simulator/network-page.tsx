@@ -38,7 +38,7 @@ export function NetworkPage() {
         <div className="flex min-w-0 flex-1 flex-col gap-5 p-4 md:p-6 lg:w-[55%] lg:flex-none">
           <p className="text-ink-2 text-sm">
             {texts.lead}{' '}
-            <TextLink href="/docs/concepts#what-v-and-p-mean" className="underline">
+            <TextLink href="/docs/simulator#what-v-and-p-mean" className="underline">
               {texts.terms}
             </TextLink>
           </p>

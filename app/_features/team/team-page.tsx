@@ -20,11 +20,7 @@ import { teamTexts as texts } from './texts'
 export function TeamPage() {
   const query = useQuery(routes.getSession, {})
   const alone = (
-    <EmptyState
-      title={texts.alone.title}
-      text={texts.alone.text}
-      action={<ButtonLink href="/docs/install#team-and-accounts">{texts.alone.how}</ButtonLink>}
-    />
+    <EmptyState title={texts.alone.title} text={texts.alone.text} action={<ButtonLink href="/docs/team">{texts.alone.how}</ButtonLink>} />
   )
   return (
     <PageBody>

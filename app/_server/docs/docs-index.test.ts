@@ -35,16 +35,16 @@ test('at least 38 of 40 model-written searches have a right page among their fir
 })
 
 test.each([
-  ['keeper', 'getting-started#build-a-keeper'],
-  ['upkeep', 'chainlink#automation'],
+  ['keeper', 'keepers#build-a-keeper'],
+  ['upkeep', 'keepers#keepers-with-checkupkeep'],
   ['csv', 'bricks/csv'],
   ['stale', 'bricks/max-age'],
   ['eth_call', 'bricks/evm-read'],
   ['env vars', 'configuration#environment-variables'],
-  ['consensus', 'concepts#committee-and-consensus'],
+  ['consensus', 'glossary#committee-and-consensus'],
   ['pagination', 'api#pagination'],
-  ['high availability', 'scaling#high-availability-and-engine-failover'],
-  ['failover', 'monitoring#database-failovers'],
+  ['high availability', 'high-availability'],
+  ['failover', 'database-failovers'],
 ])('“%s” finds %s', (query, path) => {
   expect(results(query).slice(0, 3)).toContain(`/docs/${path}`)
 })

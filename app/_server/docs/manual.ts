@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { hrefOf, type ManualId, manualPages } from '@/app/_features/docs/manual/pages'
+import { hrefOf, type ManualId, manualPages, pageFileOf } from '@/app/_features/docs/manual/pages'
 import { type ManualPage, readPage } from '@/app/_features/docs/manual/read-page'
 import { memoizeInProduction } from '../memoize-in-production'
 import { readPictures } from './pictures'
@@ -9,8 +9,9 @@ const FOLDER = path.join(process.cwd(), 'docs')
 
 /** Reads a page of the manual. The built app has a copy of `docs/`. */
 export const readManual = memoizeInProduction(async (id: ManualId): Promise<ManualPage> => {
-  const markdown = await readFile(path.join(FOLDER, `${id}.md`), 'utf8')
-  const pictures = await readPictures(markdown, FOLDER)
+  const file = path.join(FOLDER, pageFileOf(id))
+  const markdown = await readFile(file, 'utf8')
+  const pictures = await readPictures(markdown, path.dirname(file))
   return readPage(markdown, { hrefOf, pictureOf: (name) => pictures.get(name) })
 })
 

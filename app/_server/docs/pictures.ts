@@ -4,14 +4,14 @@ import path from 'node:path'
 import { withBasePath } from '@/app/_ui/base-path'
 import type { Picture } from '@/app/_ui/display/markdown-view'
 
-const PICTURE_LINK = /\]\(([a-z-]+\.svg|\.\.\/public\/docs\/[\w.-]+\.png)\)/g
+const PICTURE_LINK = /\]\(((?:\.\.\/)?[a-z-]+\.svg|(?:\.\.\/){1,2}public\/docs\/[\w.-]+\.png)\)/g
 
 /** Byte offsets in a PNG file’s header (the IHDR chunk). */
 const PNG_WIDTH_OFFSET = 16
 const PNG_HEIGHT_OFFSET = 20
 
 /**
- * Reads the images of a Markdown page in `folder`, keyed by their links. An SVG diagram beside the page is small, so it is inlined. A PNG
+ * Reads the images of a Markdown page in `folder`, keyed by their links. An SVG diagram in `docs/` is small, so it is inlined. A PNG
  * screenshot in `public/docs/` is served as a file. Both get their size, so that the page does not shift while they load.
  */
 export async function readPictures(markdown: string, folder: string): Promise<Map<string, Picture>> {

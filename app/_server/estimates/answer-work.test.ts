@@ -4,7 +4,7 @@ import { firstGas, settleGas } from '@/engine/protocol/settle/gas'
 import { ANSWER_WORK } from './answer-work'
 
 const kind = { generation: 2, keepsAll: true } as const
-const rows = readFileSync('docs/figures.md', 'utf8').split('\n')
+const rows = readFileSync('docs/reference/figures.md', 'utf8').split('\n')
 
 test.each([
   ['functions', '| Functions,'],

@@ -10,7 +10,7 @@ const VRF_ANSWER = { gas: 204_100, calldataBytes: 160, beaconChecks: 1, reads: 4
 
 /**
  * The resources that an answer needs beyond a write to a feed with its full history, and `first` beyond a feed’s first write. They
- * follow from the benchmark in docs/figures.md. Any API has no benchmark, and is assumed to cost the same as Functions.
+ * follow from the benchmark in docs/reference/figures.md. Any API has no benchmark, and is assumed to cost the same as Functions.
  */
 export const ANSWER_WORK: Record<RequestProtocol, NonNullable<Write['answer']>> = {
   functions: FUNCTIONS_WORK,

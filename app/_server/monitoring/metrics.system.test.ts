@@ -59,7 +59,8 @@ test('metrics follow runs from the queue to their ends, name none, and are those
   expect(lintMetrics(await (await metrics()).text())).toEqual({ status: 0, output: '' })
   const all = Object.keys(await scrape()).join('\n')
   const namesIn = (text: string) => new Set(text.match(/\bphat_\w+/g)?.map((name) => name.replace(/_(bucket|sum|count)$/, '')))
-  const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
+  const readPage = (page: string) => readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8')
+  const manual = `${readPage('reference/metrics')}\n${readPage('monitoring')}`
   const engineMetrics = createEngineMetrics({ readiness: async () => ({ isReady: true, dispatcher: null }), backlog: async () => 0 })
   expect(namesIn(manual)).toEqual(namesIn(`${all}\n${await engineMetrics.read()}`))
 }, 180_000)

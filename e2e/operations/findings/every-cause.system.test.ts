@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { deploymentHealthSchema } from '@/app/_schemas/deployment-health'
 import { matchesHealth } from '@/app/_server/deployments/list-order'
@@ -11,7 +12,7 @@ import { alertMessage } from '@/engine/runtime/alerts/alert-messages'
 import { isRecoveryUnproven } from '@/engine/runtime/alerts/unproven-recovery'
 import { uptimeSampleOf } from '@/engine/runtime/health/sample-uptime'
 import { EXCLUSIVE, FAULTS, factsAt, failedRuns, ID, MINUTE, PRIVATE, START_MS } from './faults.fixture'
-import { firingRules, manual } from './rules.fixture'
+import { firingRules } from './rules.fixture'
 import { scan } from './scans.fixture'
 
 const NOW = START_MS + 11 * MINUTE
@@ -128,6 +129,7 @@ describe('every cause, alone and in pairs', () => {
   })
 
   test('has its level and its alert in the manual', () => {
+    const manual = readFileSync(new URL('../../../docs/reference/health-states.md', import.meta.url), 'utf8')
     const listed = [...manual.matchAll(/^\| `(\w+)` \| (failing|late|degraded|advice) \| (.*?) \|/gm)].map((match) => match.slice(1))
     const delayOf = (ms) => (ms === 0 ? 'at once' : Number.isFinite(ms) ? `${ms / MINUTE} min` : 'none')
     const alertOf = ({ afterMs, code }) => `${delayOf(afterMs)}${code ? `, as \`${code}\`` : ''}`

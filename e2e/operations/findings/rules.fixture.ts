@@ -5,7 +5,7 @@ import { promtool } from '@/engine/host/telemetry/promtool.fixture'
 
 const GROUP_SIZE = 300
 
-export const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
+const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
 
 /**
  * Evaluates the manual’s rules in one run of promtool. Each instance gives its scrapes in turn, one a minute. Returns the alerts that fire

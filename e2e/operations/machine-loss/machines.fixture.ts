@@ -1,4 +1,4 @@
-// The two machines of “Survive the loss of a machine” in docs/scaling.md. Relays replace its proxies and the network.
+// The two machines of “Survive the loss of a machine” in docs/reference/high-availability.md. Relays replace its proxies and the network.
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

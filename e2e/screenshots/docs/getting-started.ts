@@ -1,4 +1,3 @@
-import { buildRainPayout } from '../../journeys/first-workflow.fixture'
 import { waitUntilIdle } from '../product'
 import { dryRun, type Example } from '../reader'
 import { expect, openWorkflowMenu, waitForStressTest } from '../shared-steps'
@@ -10,12 +9,6 @@ export const follow: Example = async (reader) => {
       .getByRole('button')
       .filter({ has: page.getByText(label(name), { exact: true }) })
       .first()
-
-  await page.goto('/')
-  await waitUntilIdle(page)
-  await buildRainPayout(page, label)
-  await page.getByRole('button', { name: 'Fit to view' }).click()
-  await save('public/docs/first-workflow.png')
 
   await page.goto('/')
   await waitUntilIdle(page)

@@ -1,8 +1,7 @@
-import { dryRun, type Example } from '../reader'
+import type { Example } from '../reader'
 
-export const follow: Example = async (reader) => {
-  await reader.page.goto('/w/new?template=eth-usd-demo')
-  await dryRun(reader)
-  await reader.page.getByRole('button', { name: 'Per worker', exact: true }).click()
-  await reader.save('docs/editor.png')
+export const follow: Example = async ({ page, save }) => {
+  await page.goto('/w/new?demo=1')
+  await page.getByText('Agreed on').first().waitFor()
+  await save('docs/editor.png')
 }

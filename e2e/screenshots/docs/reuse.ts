@@ -1,4 +1,4 @@
-import { brick, searchWorkflows } from '../../journeys/editor.fixture'
+import { brick } from '../../journeys/editor.fixture'
 import { waitUntilIdle } from '../product'
 import type { Example } from '../reader'
 import { expect, openWorkflowMenu } from '../shared-steps'
@@ -45,23 +45,4 @@ export const follow: Example = async ({ page, label, button, save }) => {
   await dryRun.getByText('The dry run passed').waitFor()
   await expect(fields).toContainText(label('Min sources'))
   await save('public/docs/reuse-template.png', fields)
-
-  await searchWorkflows(page, 'BTC/USD demo feed')
-  await page
-    .getByRole('link', { name: /^BTC\/USD demo feed/ })
-    .first()
-    .click()
-  await page.getByText('Compiles', { exact: true }).waitFor()
-  await brick(page, 'Price oracle').click(TITLE)
-  for (const title of ['Median', 'Deviation']) await brick(page, title).click({ ...TITLE, modifiers: ['Shift'] })
-  await button('Save as brick…').click()
-  await name.fill('Agreed price')
-  await dialog.getByRole('checkbox', { name: label('Demo market') }).check()
-  await button('Save brick').click()
-  await brick(page, 'Agreed price').waitFor()
-  await page
-    .getByRole('region', { name: label('My bricks') })
-    .getByText('Agreed price')
-    .scrollIntoViewIfNeeded()
-  await save('public/docs/reuse-brick.png')
 }

@@ -8,7 +8,7 @@ import { numberIn } from './reply/numbers'
 import type { Run } from './runner'
 import type { Body, Scenario } from './sources'
 
-/** How a case ends. docs/testing.md defines the three outcomes. */
+/** How a case ends. docs/reference/stress-testing.md defines the three outcomes. */
 export type Outcome = { kind: 'same' | 'refused'; tolerated?: Change } | ({ kind: 'reached' } & Change)
 
 /** What a brick writes or sends in a case, and without its corruption. */

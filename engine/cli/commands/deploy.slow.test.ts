@@ -436,7 +436,7 @@ test('the client signs in once for concurrent calls and again after its session 
 })
 
 test('the manual’s sign-in stores a secret, with a signature that covers only secrets', async () => {
-  const manual = readFileSync(path.resolve(import.meta.dirname, '../../../docs/api.md'), 'utf8')
+  const manual = readFileSync(path.resolve(import.meta.dirname, '../../../docs/reference/api.md'), 'utf8')
   const [snippet] = /^const owner = new Keyring[^`]*/m.exec(manual) ?? []
   const given = { Keyring, createClient, url: api.url, mnemonic: mnemonicGenerate(), value: 'hunter2222' }
   let version: unknown

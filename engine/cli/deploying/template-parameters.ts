@@ -37,7 +37,7 @@ export async function withTemplateParameters(graph: Graph, file: string, names: 
     JSON.stringify(graph.nodes) === JSON.stringify(current.nodes)
   ) {
     console.error(
-      `Warning: these parameters belong to the earlier “${earlier.name}”, so that is used. See docs/upgrading.md for its faults.`,
+      `Warning: these parameters belong to the earlier “${earlier.name}”, so that is used. See docs/reference/release-notes.md for its faults.`,
     )
     return earlier
   }

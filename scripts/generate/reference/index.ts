@@ -54,7 +54,7 @@ function renderRoutes(): string {
 /** Renders the generated parts of the reference pages: for each page’s id, the Markdown of each part by the name in its marker. */
 export const renderReference = async (): Promise<Record<string, Record<string, string>>> => ({
   'command-line': { commands: await renderCommands(), 'project-steps': codeBlock('sh', NEXT_STEPS) },
-  chains: { profiles: renderProfiles() },
+  'chain-presets': { profiles: renderProfiles() },
   configuration: { variables: renderVariables() },
   limits: { limits: renderLimits() },
   api: { routes: renderRoutes() },

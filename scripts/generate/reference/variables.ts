@@ -7,18 +7,18 @@ import { DEFAULT_NETWORK_BLOCK_MS } from '@/engine/runtime/simulator/pace'
 export const variableTables: Record<string, Record<string, [description: string, byDefault?: string]>> = {
   'Host, port and access token': {
     PORT: ['The web app’s port. 0 picks a free port.', '3000'],
-    BASE_PATH: ['The [path prefix](install.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
+    BASE_PATH: ['The [path prefix](reverse-proxy.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
     HOST: ['The address on which the web app listens. Any address other than loopback requires `PHAT_ACCESS_TOKEN`.', '127.0.0.1'],
     PHAT_MONITOR_URL: [
-      'The ping URL of an [outside monitor](monitoring.md#outside-monitor). Set the variable for every engine.',
+      'The ping URL of an [outside monitor](../monitoring.md#outside-monitor). Set the variable for every engine.',
       'the setting on the Admin page',
     ],
     PHAT_PUBLIC_URL: [
-      'The URL at which users open the app. A wallet’s [sign-in](trust.md#sign-ins-and-look-alike-sites) names this site, and links in [alerts](deployment-health.md#add-an-alert-channel) start with this URL. Set the same value for every engine and web app.',
+      'The URL at which users open the app. A wallet’s [sign-in](sign-ins.md) names this site, and links in [alerts](../deployment-health.md#add-an-alert-channel) start with this URL. Set the same value for every engine and web app.',
       'the address of each sign-in, and the URL at which the alert channel was saved',
     ],
     PHAT_ACCESS_TOKEN: [
-      'A secret of at least 16 characters that grants admin access. When it is set, everybody must [sign in](install.md#team-and-accounts).',
+      'A secret of at least 16 characters that grants admin access. When it is set, everybody must [sign in](../team.md).',
       'none. The app then serves only requests to a loopback host name, such as `localhost`',
     ],
   },
@@ -37,17 +37,17 @@ export const variableTables: Record<string, Record<string, [description: string,
       'the role `<database>_workers`',
     ],
     PHAT_SECRETS_KEY: [
-      'Comma-separated encryption keys for [secrets](trust.md#secrets), each 32 bytes in hex. The first key encrypts; the others only decrypt.',
+      'Comma-separated encryption keys for [secrets](secrets.md), each 32 bytes in hex. The first key encrypts; the others only decrypt.',
       'the keys in `keys.json`',
     ],
     PHAT_RELAYER_KEY: ['The private key of the account that pays for gas, 32 bytes in hex.', 'the key in `keys.json`'],
     PHAT_RELAYER_SIGNER: [
-      'The URL of a [remote signer](chains.md#relayer-key-and-remote-signer) that holds the relayer’s key. To use the signer for one chain only, write `eip155:8453=URL`. Separate several entries with commas.',
+      'The URL of a [remote signer](relayer.md#relayer-key-and-remote-signer) that holds the relayer’s key. To use the signer for one chain only, write `eip155:8453=URL`. Separate several entries with commas.',
       'the relayer key signs locally',
     ],
     PHAT_RELAYER_ADDRESS: ['The account for which the remote signer signs.'],
     PHAT_KEEP_DETAILS: [
-      'How long the details of runs are [kept](monitoring.md#data-retention). `30 days` limits their age, and `1000 runs` limits their number for each deployment. `30 days, 1000 runs` applies both limits, and `all` keeps everything. Add `, delete after 90 days` to [delete whole runs](monitoring.md#delete-old-runs). Set it for both the engine and the web app.',
+      'How long the details of runs are [kept](data-retention.md#how-long-runs-are-kept). `30 days` limits their age, and `1000 runs` limits their number for each deployment. `30 days, 1000 runs` applies both limits, and `all` keeps everything. Add `, delete after 90 days` to [delete whole runs](data-retention.md#delete-old-runs). Set it for both the engine and the web app.',
       'the value on the Settings page. A new installation keeps details for 30 days, and deletes no runs',
     ],
     PHAT_OS_USER: [
@@ -57,19 +57,19 @@ export const variableTables: Record<string, Record<string, [description: string,
   },
   'Chains and engine': {
     CHAIN_RPC_URL: [
-      'The RPC URL of the installation’s first chain. You can add more chains later. See [Chains](chains.md).',
+      'The RPC URL of the installation’s first chain. You can add more chains later. See [Add a chain](../chains.md).',
       'a local chain',
     ],
     PHAT_SUBSTRATE_RUNTIME: [
-      'The absolute path of an Asset Hub runtime’s `.wasm` file. A new [local Asset Hub](install.md#run-a-local-asset-hub) uses this runtime, and so do the tests. An existing chain keeps its runtime.',
+      'The absolute path of an Asset Hub runtime’s `.wasm` file. A new [local Asset Hub](local-asset-hub.md) uses this runtime, and so do the tests. An existing chain keeps its runtime.',
       'the runtime of 2022',
     ],
     ENGINE: [
-      '`external` starts everything except the engine. See [Scaling](scaling.md#run-an-engine-on-another-machine).',
+      '`external` starts everything except the engine. See [Scaling](../scaling.md#run-an-engine-on-another-machine).',
       'the engine runs on this machine',
     ],
     ENGINE_PORT: [
-      'The port on which `phat engine` serves `GET /health`, [probes and metrics](monitoring.md). `npm start` chooses the port itself unless `ENGINE_HOST` is also set.',
+      'The port on which `phat engine` serves `GET /health`, [probes and metrics](../monitoring.md). `npm start` chooses the port itself unless `ENGINE_HOST` is also set.',
       'a free port',
     ],
     ENGINE_HOST: [
@@ -77,16 +77,16 @@ export const variableTables: Record<string, Record<string, [description: string,
       '127.0.0.1',
     ],
     PHAT_COLLATERAL_URL: [
-      'The service from which the engine, `phat deploy` and `phat approve` fetch Intel’s certificates and ratings (the collateral) for [nodes in enclaves](nodes.md#run-nodes-in-enclaves). It can be your own caching server (PCCS). It is contacted only for nodes that an enclave policy applies to.',
+      'The service from which the engine, `phat deploy` and `phat approve` fetch Intel’s certificates and ratings (the collateral) for [nodes in enclaves](enclaves.md). It can be your own caching server (PCCS). It is contacted only for nodes that an enclave policy applies to.',
       `\`${INTEL_PCS_URL}\``,
     ],
     PHAT_POOL: [
-      'The [open pool](nodes.md#join-the-open-pool) contract, as `eip155:CHAIN_ID:ADDRESS`, or `off`. Operators who have paid a deposit into this contract may connect their nodes. The installation must be connected to that chain. Set the variable for the web app, which reads the pool’s members at most every 5 seconds.',
+      'The [open pool](open-pool.md) contract, as `eip155:CHAIN_ID:ADDRESS`, or `off`. Operators who have paid a deposit into this contract may connect their nodes. The installation must be connected to that chain. Set the variable for the web app, which reads the pool’s members at most every 5 seconds.',
       'the local chain’s pool, or none if you set `CHAIN_RPC_URL`',
     ],
     PHAT_THREADS: ['The number of threads that the workers of one engine share.', String(ENGINE_DEFAULTS.threads)],
     PHAT_HOST_RATE: [
-      'The maximum number of requests per second that the whole installation sends to any one host. Give every engine and web process the same value. A short burst may reach twice this number. A higher value shortens the [delay that spreads out scheduled runs](scaling.md#jitter). If a host has a lower [rate limit](scaling.md#rate-limited-sources) of its own, workers follow that.',
+      'The maximum number of requests per second that the whole installation sends to any one host. Give every engine and web process the same value. A short burst may reach twice this number. A higher value shortens the [delay that spreads out scheduled runs](scheduling.md#jitter). If a host has a lower [rate limit](rate-limits.md) of its own, workers follow that.',
       String(ENGINE_DEFAULTS.hostRate),
     ],
     PHAT_ALLOW_HOSTS: [
@@ -130,7 +130,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       String(ENGINE_DEFAULTS.maxBacklog),
     ],
     PHAT_RUNS_AT_ONCE: [
-      'The maximum number of concurrent [scheduled runs](scaling.md#scheduling-and-concurrency) across all engines. Further runs are queued, and are skipped if their deployment becomes due again first. A run no longer counts once it is only sending its result. The limit never delays runs that other triggers start.',
+      'The maximum number of concurrent [scheduled runs](scheduling.md) across all engines. Further runs are queued, and are skipped if their deployment becomes due again first. A run no longer counts once it is only sending its result. The limit never delays runs that other triggers start.',
       String(ENGINE_DEFAULTS.runsAtOnce),
     ],
     PHAT_NETWORK_BLOCK_MS: [
@@ -146,13 +146,13 @@ export const variableTables: Record<string, Record<string, [description: string,
       'none',
     ],
     PHAT_WORKER_FAULTS: [
-      'The percentage of all workers that [misbehave](concepts.md#fault-injection), such as `{"lie":5}`. Set it for both the engine and the web app.',
+      'The percentage of all workers that [misbehave](fault-injection.md), such as `{"lie":5}`. Set it for both the engine and the web app.',
       'the values on the Strikes page',
     ],
   },
   Temporal: {
     TEMPORAL_ADDRESS: [
-      'The `host:port` of a [Temporal](scaling.md#temporal) server that dispatches the runs. Set these variables on every engine. The default port is 7233.',
+      'The `host:port` of a [Temporal](temporal.md#try-temporal) server that dispatches the runs. Set these variables on every engine. The default port is 7233.',
       'the built-in dispatcher',
     ],
     TEMPORAL_NAMESPACE: ['The namespace, which must exist.', '`default`'],
@@ -191,7 +191,7 @@ export const variableTables: Record<string, Record<string, [description: string,
       'The value of `{secret:NAME}` in `phat dry-run`, `stress`, `draft`, `confirm`, `brick run` and `deploy --seal`. Replace `NAME` with the secret’s name.',
     ],
     PHAT_PASSPHRASE: [
-      'The passphrase that encrypts and decrypts a [backup](backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
+      'The passphrase that encrypts and decrypts a [backup](../backup.md), or the file of `phat pack-engine`. Set it for scripts and scheduled jobs, where nobody can type the passphrase at a prompt.',
     ],
     PHAT_URL: [
       'The installation that `phat deploy`, `deployments`, `recover`, `runs`, `secrets`, `backtest` and `mcp` call, if `--url` is not given.',
@@ -200,9 +200,9 @@ export const variableTables: Record<string, Record<string, [description: string,
     PHAT_TOKEN: ['The API token that commands send to the installation, if `--token-file` is not given.'],
     PHAT_KEY_PASSWORD: ['The password of an encrypted [key file](command-line.md#key-files), if `--password-file` is not given.'],
     NODE_TLS_REJECT_UNAUTHORIZED: [
-      'With `0`, Node.js does not verify certificates, so a node opens no [sealed secret](trust.md#sealed-secrets).',
+      'With `0`, Node.js does not verify certificates, so a node opens no [sealed secret](secrets.md#sealed-secrets).',
     ],
-    PHAT_NODE_DIR: ['The folder of an operator’s [node](nodes.md), for `phat node`.', '`.phat-node`'],
+    PHAT_NODE_DIR: ['The folder of an operator’s [node](../nodes.md), for `phat node`.', '`.phat-node`'],
     PHAT_DEBUG: ['Set it to any value to print the stack trace when a command fails with an unexpected error.'],
   },
 }

@@ -72,7 +72,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
           {quote && <RequestRateSection hosts={quote.hosts} chains={context.chains} />}
           {quote && <DetailsSection quote={quote} revision={revision} />}
           <p className="px-4 pb-5 text-xs md:px-6">
-            <TextLink href="/docs/editor#deploy-and-redeploy" target="_blank">
+            <TextLink href="/docs/deploy-settings" target="_blank">
               {texts.manual}
             </TextLink>
           </p>

@@ -27,7 +27,7 @@ export function FailoverCard({ failovers }: { failovers: readonly Failover[] }) 
           </p>
         ))}
         <p className="text-ink-2">
-          {texts.task} <TextLink href="/docs/monitoring#database-failovers">{texts.manual}</TextLink>
+          {texts.task} <TextLink href="/docs/database-failovers">{texts.manual}</TextLink>
         </p>
         <Button variant="primary" busy={busy} onClick={() => run()}>
           {texts.dismiss}

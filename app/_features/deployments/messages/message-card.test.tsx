@@ -27,7 +27,7 @@ test('the card shows the full webhook URL and the sender’s setup steps', () =>
 })
 
 test('the card warns of a loopback URL, and offers no test if only the sender can sign', () => {
-  expect(render({}, 'http://127.0.0.1:3000')).toContain('/docs/install#allow-remote-access')
+  expect(render({}, 'http://127.0.0.1:3000')).toContain('/docs/team')
   expect(render({ testable: false })).not.toContain(texts.test)
 })
 

@@ -46,7 +46,7 @@ export function AddressCard({
         {sender && <p className="text-xs">{sender.setup}</p>}
         {isLoopback(origin) && (
           <p className="text-ink-3 text-xs">
-            {texts.here} <TextLink href="/docs/install#allow-remote-access">{texts.open}</TextLink>
+            {texts.here} <TextLink href="/docs/team">{texts.open}</TextLink>
           </p>
         )}
         <CodeBlock text={example.replaceAll(path, url)} label={texts.example} />

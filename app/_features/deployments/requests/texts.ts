@@ -10,20 +10,20 @@ export const requestTexts = {
       name: 'Chainlink Functions',
       contract: 'Router',
       setup: 'Pass the router’s address to your consumer’s constructor. Then add the consumer to the trigger, and deploy an upgrade.',
-      manual: '/docs/chainlink#functions',
+      manual: '/docs/chainlink#migrate-your-functions-consumer',
     },
     'any-api': {
       name: 'Chainlink Any API',
       contract: 'Operator',
       setup: 'The Operator’s owner must add the forwarder to its authorised senders, with setAuthorizedSenders.',
-      manual: '/docs/chainlink#any-api',
+      manual: '/docs/chainlink-services#any-api',
     },
     vrf: {
       name: 'Chainlink VRF v2.5',
       contract: 'Coordinator',
       setup:
         'Call setCoordinator on your consumer with the coordinator’s address while it has no open request, or pass it to the constructor.',
-      manual: '/docs/chainlink#vrf',
+      manual: '/docs/chainlink-services#vrf',
     },
   },
   last: 'Last request',

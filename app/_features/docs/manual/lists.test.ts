@@ -4,11 +4,12 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { anchorOf } from '@/app/_ui/display/heading-anchor'
 import { SUBSTRATE_FILES } from '@/engine/host/supervisor/substrate/files'
-import { manualPages } from './pages'
+import { manualPages, pageFileOf } from './pages'
+import { taskGroups } from './task-pages'
 
 const root = path.resolve(import.meta.dirname, '../../../..')
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
-const pageOf = (id: string) => read(`docs/${id}.md`)
+const pageOf = (id: string) => read(`docs/${pageFileOf(id)}`)
 
 /** What is written as code in a text. */
 const codeIn = (text: string) => [...text.matchAll(/`([^`\n]+)`/g)].flatMap(([, code]) => code ?? [])
@@ -16,7 +17,7 @@ const sorted = (names: Iterable<string>) => [...new Set(names)].sort()
 
 /** A file’s anchors. The app also gives each error code one. */
 function anchorsOf(file: string): string[] {
-  const pattern = file === 'docs/errors.md' ? /^#+ (.+)$|^\| `(\w+)`/gm : /^#+ (.+)$/gm
+  const pattern = file === 'docs/reference/errors.md' ? /^#+ (.+)$|^\| `(\w+)`/gm : /^#+ (.+)$/gm
   return [...read(file).matchAll(pattern)].map(([, title = '', code]) => code ?? anchorOf(title))
 }
 
@@ -39,12 +40,17 @@ const found = (pattern: RegExp, within = /./) =>
   sources.filter(({ file }) => within.test(file)).flatMap(({ text }) => [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []))
 
 test('every page is in the app and in the manual’s index, under its own title and with the same description', () => {
-  const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && !['errors.md', 'README.md'].includes(file))
-  expect(files.sort()).toEqual(manualPages.map(({ id }) => `${id}.md`).sort())
+  const files = readdirSync(path.join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'))
+  expect(files.sort()).toEqual([...manualPages.map(({ id }) => pageFileOf(id)), 'reference/errors.md', 'README.md'].sort())
   for (const { id, title, text } of manualPages) {
     expect(pageOf(id).startsWith(`# ${title}\n`), id).toBe(true)
-    expect(read('docs/README.md')).toContain(`- [${title}](${id}.md): ${text}\n`)
+    expect(read('docs/README.md')).toContain(`- [${title}](${pageFileOf(id)}): ${text}\n`)
   }
+})
+
+test('every page of the groups Start, Build and Operate has a picture', () => {
+  const tasks = taskGroups.filter(({ title }) => title !== 'Understand').flatMap(({ pages }) => pages)
+  expect(tasks.filter(({ id }) => !/^ *!\[.+\]\(/m.test(pageOf(id))).map(({ id }) => id)).toEqual([])
 })
 
 test('every link leads to a file, and to a heading in it', () => {
@@ -53,8 +59,10 @@ test('every link leads to a file, and to a heading in it', () => {
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = '']) => {
       if (/^(?:https?:|\/(?!docs\/))/.test(link)) return []
       const [to = '', anchor] = link.split('#')
-      // A brick’s help links to the manual by the app’s URLs.
-      const page = to.startsWith('/docs/bricks') ? `${to.slice('/docs/'.length)}/README.md` : `${to.slice(1)}.md`
+      // A brick’s help must link by the app’s URLs, because the app shows a relative link there as plain text.
+      if (/^bricks\/(?!kit\/)[^/]+\/README/.test(file) && to.startsWith('.')) return [`${file}: ${link}`]
+      const id = to.slice('/docs/'.length)
+      const page = id.startsWith('bricks') ? `${id}/README.md` : `docs/${pageFileOf(id)}`
       const target = to.startsWith('/') ? page : to === '' ? file : path.join(path.dirname(file), to)
       const exists = existsSync(path.join(root, target)) && (anchor === undefined || anchorsOf(target).includes(anchor))
       return exists ? [] : [`${file}: ${link}`]
@@ -67,7 +75,7 @@ test('the app links to the manual’s current pages and headings', () => {
   const links = found(/['"`(]\/docs\/(?!bricks|errors)([a-z-]+(?:#[\w-]+)?)['"`)]/g)
   const broken = links.filter((link) => {
     const [page, anchor] = link.split('#')
-    return !manualPages.some(({ id }) => id === page) || (anchor !== undefined && !anchorsOf(`docs/${page}.md`).includes(anchor))
+    return !manualPages.some(({ id }) => id === page) || (anchor !== undefined && !anchorsOf(`docs/${pageFileOf(page)}`).includes(anchor))
   })
   expect(links).not.toEqual([])
   expect(broken).toEqual([])
@@ -114,7 +122,7 @@ test('every file of the data folder, and no other', () => {
   )
   expect(sorted(written)).toEqual(sorted(names).filter((name) => !inner.has(name)))
   const logs = found(/startNode\(.*?, '(\w+)',/g).map((part) => `${part}.log`)
-  const writtenLogs = codeIn(section(pageOf('monitoring'), 'Log files')).filter((code) => /^\w+\.log$/.test(code))
+  const writtenLogs = codeIn(section(pageOf('logs'), 'Log files')).filter((code) => /^\w+\.log$/.test(code))
   expect(sorted(writtenLogs)).toEqual(sorted([...logs, 'chain.log']))
 })
 

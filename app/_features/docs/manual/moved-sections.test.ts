@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { codeGroups } from '../codes'
 import { movedPageHref, movedSectionsOf } from './moved-sections'
 import moved from './moved-sections.json'
-import { hrefOf, manualPages } from './pages'
+import { hrefOf, manualPages, pageFileOf } from './pages'
 import { readPage } from './read-page'
 
 /** Each line has a page that was published, and the anchors that it had. Links to them exist outside this repository. */
@@ -13,7 +13,7 @@ const published = readFileSync(new URL('published-anchors.txt', import.meta.url)
   .map((line) => line.split(' '))
 
 const places = manualPages.flatMap(({ id }) => {
-  const { sections } = readPage(readFileSync(`docs/${id}.md`, 'utf8'), { hrefOf, pictureOf: () => undefined })
+  const { sections } = readPage(readFileSync(`docs/${pageFileOf(id)}`, 'utf8'), { hrefOf, pictureOf: () => undefined })
   return [`/docs/${id}`, ...sections.map((section) => `/docs/${id}#${section.id}`)]
 })
 places.push(...codeGroups.flatMap(({ codes }) => Object.keys(codes).map((code) => `/docs/errors#${code}`)))
@@ -41,7 +41,7 @@ test('no redirect hides a page or a heading', () => {
 test('a page gets only its own redirects, or those of the removed page that led to it', () => {
   expect(movedSectionsOf('limits')['#publishing-limits']).toBe('/docs/limits#archive-limits')
   expect(movedSectionsOf('install')['#storage']).toBeUndefined()
-  expect(movedSectionsOf('install', 'operating')['#storage']).toBe('/docs/monitoring#data-retention')
+  expect(movedSectionsOf('install', 'operating')['#storage']).toBe('/docs/data-retention#how-long-runs-are-kept')
   for (const from of ['operating', 'monitoring', 'constructor', ''])
     expect(movedSectionsOf('limits', from)).toEqual(movedSectionsOf('limits'))
   expect(['limits', 'nowhere', 'constructor'].map(movedPageHref)).toEqual([undefined, undefined, undefined])

@@ -82,7 +82,7 @@ function Invitations({ owner, wanted, ...needs }: Props) {
             {commands.length > 0 && isLoopback(url) && (
               <p className="text-ink-3">
                 {texts.loopback}{' '}
-                <TextLink href="/docs/install#allow-remote-access" target="_blank" className="underline">
+                <TextLink href="/docs/team" target="_blank" className="underline">
                   {texts.remoteAccess}
                 </TextLink>
               </p>

@@ -68,5 +68,7 @@ test('a log that lacks a block is refused', async () => {
 test('the chain spec is found only where it is installed, in the version that users are told to install', () => {
   expect([isSpecInstalled(root), isSpecInstalled(home)]).toEqual([true, false])
   expect(packageJson.devDependencies).toMatchObject({ [SPEC_PACKAGE.name]: SPEC_PACKAGE.version })
-  expect(readFileSync(path.join(root, 'docs/install.md'), 'utf8')).toContain(`${SPEC_PACKAGE.name}@${SPEC_PACKAGE.version}`)
+  expect(readFileSync(path.join(root, 'docs/reference/local-asset-hub.md'), 'utf8')).toContain(
+    `${SPEC_PACKAGE.name}@${SPEC_PACKAGE.version}`,
+  )
 })

@@ -42,7 +42,7 @@ export const deploymentLimits: LimitTables = {
     ['time for which a signed report stays valid', range(act.deploymentTermsSchema.shape.validityMs, duration), '400 `bad_request`'],
     ['name of an operator', count(maxOf(operators.addOperatorSchema.shape.name), 'ASCII characters'), '400 `bad_request`'],
     [
-      'size of the request in which an [operator’s node](concepts.md#committee-and-consensus) polls for tasks',
+      'size of the request in which an [operator’s node](glossary.md#committee-and-consensus) polls for tasks',
       bytes(protocol.MAX_POLL_BYTES),
       '`node_message_too_large`',
     ],
@@ -101,7 +101,7 @@ export const deploymentLimits: LimitTables = {
       'a new entry begins',
     ],
     [
-      'newest runs of a deployment that are never [compressed](monitoring.md#database-size-and-disk-usage)',
+      'newest runs of a deployment that are never [compressed](data-retention.md#database-size-and-disk-usage)',
       count(packRuns.UNPACKED_RUNS),
       'older runs can be compressed',
     ],
@@ -128,7 +128,7 @@ export const deploymentLimits: LimitTables = {
       'further runs are not archived, and the API returns 409 `publication_backlog`',
     ],
     [
-      'time for which a waiting or failed upload protects its run from [pruning](monitoring.md#data-retention)',
+      'time for which a waiting or failed upload protects its run from [pruning](data-retention.md#how-long-runs-are-kept)',
       duration(prunableRuns.PUBLICATION_HOLD_MS),
       'the run can be pruned',
     ],
@@ -138,7 +138,7 @@ export const deploymentLimits: LimitTables = {
       'further uploads wait',
     ],
     [
-      'archived [bundles](concepts.md#building-a-workflow) listed for a deployment',
+      'archived [bundles](glossary.md#building-a-workflow) listed for a deployment',
       count(publications.MAX_LISTED_BUNDLES),
       'older ones are not listed',
     ],

@@ -41,7 +41,7 @@ export const requestLimits: LimitTables = {
     ],
     ['concurrent dry runs per web process', count(dryRunsLimits.MAX_CONCURRENCY), '429 `dry_runs_busy`'],
     [
-      'duration of a dry run or another [background job](scaling.md#job-processes), including its time in the queue',
+      'duration of a dry run or another [background job](processes.md#job-processes), including its time in the queue',
       duration(runJob.JOB_TIMEOUT_MS),
       '504 `time_exceeded`',
     ],
@@ -68,7 +68,7 @@ export const requestLimits: LimitTables = {
       'the download is aborted',
     ],
     [
-      '[stored documents](messages.md#store-a-document) that one web process downloads at once to check them',
+      '[stored documents](storage-and-archives.md#store-a-document) that one web process downloads at once to check them',
       count(documentContent.MAX_CONCURRENT_READS),
       '503 `server_busy`',
     ],
@@ -171,7 +171,7 @@ export const requestLimits: LimitTables = {
       '429 `backlog_full`. A deployment with few waiting runs can start more until the backlog is twice the limit',
     ],
     [
-      'messages or chain events in a deployment’s [queue](deployment-health.md#queue)',
+      'messages or chain events in a deployment’s [queue](open-items.md#queue)',
       count(queue.MAX_QUEUE_LENGTH),
       'a message gets 429 `queue_full`. A chain trigger stops reading new blocks until the queue has room',
     ],
@@ -189,7 +189,7 @@ export const requestLimits: LimitTables = {
   'Limits of contract requests': [
     ['consumer contracts whose requests one trigger accepts', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
     [
-      'size of the data in a request to a [router contract](concepts.md#on-the-chain)',
+      'size of the data in a request to a [router contract](glossary.md#on-the-chain)',
       bytes(constantIn('engine/contracts/src/Requests.sol', 'MAX_REQUEST_BYTES')),
       'the request reverts',
     ],

@@ -74,7 +74,11 @@ export const runLimits: LimitTables = {
   'Data size limits in a run': [
     ['JSON nesting depth', count(jsonJson.MAX_DEPTH, 'levels'), 'the brick fails'],
     ['digits of a decimal', count(decimalText.MAX_DIGITS), 'the brick fails'],
-    ['size of the value that a worker submits for [agreement](concepts.md#how-a-run-works)', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
+    [
+      'size of the value that a worker submits for [agreement](../concepts.md#how-a-run-works)',
+      bytes(vote.MAX_VOTE_BYTES),
+      'the brick fails',
+    ],
     [
       'size of that value in a workflow that pays a list with Safe calls 2 or later. From version 3, columns that nothing reads do not count',
       bytes(agreedRows.MAX_PAY_LIST_VOTE_BYTES),
@@ -108,7 +112,7 @@ export const runLimits: LimitTables = {
       'truncated',
     ],
     [
-      'delay between [attempts to send a message](messages.md#retries), if the receiver sends no `Retry-After`',
+      'delay between [attempts to send a message](message-delivery.md#retries), if the receiver sends no `Retry-After`',
       duration(effectRetry.MAX_BACKOFF_MS),
       'the delay stops doubling',
     ],
@@ -127,20 +131,20 @@ export const runLimits: LimitTables = {
   'Chain limits': [
     ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
     [
-      'calls in one report of [Safe calls](payments.md)',
+      'calls in one report of [Safe calls](../payments.md)',
       count(safeCalls.MAX_CALLS),
       'a list takes several reports. Version 1 fails with `too_many_calls`, and counts paid items too',
     ],
     ['reports of one pay list in one run', count(dueRows.MAX_LIST_REPORTS), 'the other items stay open until a later run pays them'],
     ['length of a contract’s revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
     [
-      'times that a [chain setup](chains.md#setup-spending-limits) may pay gas for the same transaction',
+      'times that a [chain setup](chain-setup.md#setup-spending-limits) may pay gas for the same transaction',
       count(setupBudget.MAX_PAID_ATTEMPTS),
       'the setup stops',
     ],
     ['total fees of a chain setup', count(FEE_LIMIT_FACTOR, 'times the funds that the setup asked for'), 'the setup stops'],
     [
-      'updates of a deployment on a [Substrate chain](polkadot.md#how-the-chain-enforces-the-quorum)',
+      'updates of a deployment on a [Substrate chain](substrate-accounts.md#how-the-chain-enforces-the-quorum)',
       'one per finalized block',
       'further runs wait. A run fails with `delivery_overtaken` if a newer run is written first, or if it gives way to a newer run because it is about to expire',
     ],

@@ -29,8 +29,8 @@ export const workflowLimits: LimitTables = {
   'Workflow size limits': [
     ['size of a workflow file', bytes(graph.MAX_GRAPH_BYTES), '`too_large`'],
     ['bricks in a workflow', count(graph.MAX_NODES), '`too_many_nodes`'],
-    ['nesting of [custom bricks](reuse.md#custom-bricks)', count(definitions.MAX_CUSTOM_DEPTH, 'levels'), '`custom_too_deep`'],
-    ['rows in the [table](reuse.md#many-feeds-from-one-table) of a custom brick', count(rows.MAX_ROWS), '`bad_rows`'],
+    ['nesting of [custom bricks](sub-workflows.md)', count(definitions.MAX_CUSTOM_DEPTH, 'levels'), '`custom_too_deep`'],
+    ['rows in the [table](sub-workflows.md#many-feeds-from-one-table) of a custom brick', count(rows.MAX_ROWS), '`bad_rows`'],
     ['bricks in a workflow, including those inside custom bricks', count(graph.MAX_NODES), '`expansion_too_large`'],
     ['wires in a workflow, including those inside custom bricks', count(maxOf(graph.graphSchema.shape.wires)), '`expansion_too_large`'],
     ['size of all settings, including those inside custom bricks', bytes(graph.MAX_GRAPH_BYTES), '`expansion_too_large`'],
@@ -56,11 +56,11 @@ export const workflowLimits: LimitTables = {
       'the workflow is stored on the server, and the link contains its id',
     ],
     [
-      'cases of a [stress test](testing.md#stress-test)',
+      'cases of a [stress test](../testing.md#stress-test)',
       count(planCases.MAX_CASES),
       'further cases are left out. If the responses exceed 20 kB, the test tries fewer cases, but at least 60. The rows of a table share this limit',
     ],
-    ['runs of a [rehearsal](testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
+    ['runs of a [rehearsal](../testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
     ['size of the recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
     [
       'time that a rehearsal may spend replaying runs',
@@ -69,10 +69,10 @@ export const workflowLimits: LimitTables = {
     ],
   ],
   'Backtest limits': [
-    ['runs that a [backtest](testing.md#backtest) replays', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
+    ['runs that a [backtest](../testing.md#backtest) replays', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
     ['combinations of threshold and heartbeat in one backtest', count(grid.MAX_SETTINGS), '`backtest_too_large`'],
     [
-      'days of [history](testing.md#choose-a-history)',
+      'days of [history](backtesting.md#choose-a-history)',
       count(history.MAX_HISTORY_DAYS),
       '`history_too_large`, or `backtest_too_large` if the history is already loaded',
     ],
