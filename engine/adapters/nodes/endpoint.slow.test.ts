@@ -152,16 +152,29 @@ test('a node with many requests is limited, and another is served before its bac
   const [busy, quiet] = [await transport.addOperator(), await transport.addOperator()]
   await endpoint.serve('poll', requestOf(quiet))
   const request = requestOf(busy)
-  let served = 0
+  // The busy node’s queries stall until the other node has been served, so the result does not depend on the database’s speed.
+  let resume = () => {}
+  const resumed = new Promise<void>((resolve) => {
+    resume = resolve
+  })
+  let busyQueries = 0
+  const recordPoll = transport.store.recordPoll.bind(transport.store)
+  vi.spyOn(transport.store, 'recordPoll').mockImplementation(async (record) => {
+    if (record.address === busy.address) {
+      busyQueries++
+      await resumed
+    }
+    return recordPoll(record)
+  })
   const replies = Array.from({ length: 200 }, async () => {
     const reply = await endpoint.serve('poll', request)
-    const isLimited = !reply.ok && reply.problem.code === 'node_rate_limited'
-    if (!isLimited) served++
-    return isLimited
+    return !reply.ok && reply.problem.code === 'node_rate_limited'
   })
   await Promise.race(replies)
+  await expect.poll(() => busyQueries).toBeGreaterThan(0)
   expect(await endpoint.serve('poll', requestOf(quiet, {}, transport.clock.nowMs() + 1))).toMatchObject({ ok: true })
-  expect(served).toBeLessThan(128)
+  expect(busyQueries).toBe(1)
+  resume()
   expect((await Promise.all(replies)).filter(Boolean)).toHaveLength(200 - 128)
 })
 
