@@ -51,7 +51,10 @@ const config: NextConfig = {
   // `npm test` checks the types; a start should not wait for them again.
   typescript: { ignoreBuildErrors: true },
   poweredByHeader: false,
+  // With this or `agentUpgrade` on, `npm run dev` writes an AGENTS.md into the clone.
+  agentRules: false,
   experimental: {
+    agentUpgrade: false,
     // Turbopack merges the small chunks of each page and dynamic import into a file of its own, which copies the code that they share.
     // A chunk over `maxMergeChunkSize`, such as the compiler's, stays one shared file. A lower limit would make pages heavier, because small
     // files compress badly. The sizes are those of unminified code. scripts/build/pack-chunks.mjs stores the copies only once.
