@@ -156,8 +156,8 @@ export interface Engine
   readStoredCalls(id: Hex, report: ReportRef): Promise<StoredCalls>
   /** Finds the calls from Safes of a run that has an agreement. It executes the workflow’s tail. */
   replaySignedCalls(id: Hex): Promise<SignedCalls | undefined>
-  /** Returns the data of a finished run that a rehearsal needs, or why it is not available. */
-  getRecordedRun(id: Hex): Promise<LoadedRecording>
+  /** Returns the data of a finished run that a rehearsal needs, or why it is not available. `workers` limits its observations. */
+  getRecordedRun(id: Hex, workers?: readonly Hex[]): Promise<LoadedRecording>
   relayers(): Promise<RelayerView[]>
   /** Returns the gas that each group of these terms would reserve for a feed. */
   groupGas(terms: Parameters<typeof planGroupGas>[1]): Promise<GroupGas[]>

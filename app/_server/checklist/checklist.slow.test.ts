@@ -4,6 +4,7 @@ import { parseEther } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { checklistSchema } from '@/app/_schemas'
 import { fundLocal } from '@/engine/adapters/evm'
+import { MAX_RECORDING_BYTES } from '@/engine/analysis/rehearse/rehearse'
 import { graphOf } from '@/engine/analysis/stress/stress.fixture'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
 import { main } from '@/engine/cli/main'
@@ -123,7 +124,7 @@ test('an owner with a key file empties the checklist, and the command then exits
   expect(console.error).toHaveBeenLastCalledWith(expect.stringContaining('Pause the market too'))
 }, 120_000)
 
-test('a source that multiplies several markets is named once a run can be replayed', async () => {
+test('a source that multiplies several markets is named once a run can be replayed, however large its recording', async () => {
   const graph = graphOf(
     {
       fetch: ['http-fetch', { url: `${team.source.origin}/price` }],
@@ -138,7 +139,12 @@ test('a source that multiplies several markets is named once a run can be replay
   const own = await deployGraph(team, graph, 4)
   const findings = async () => (await itemOf('sources', own))?.findings.filter(({ key }) => key === 'single')
   expect(await findings()).toEqual([])
-  await untilEnded(team.engine, await pressRun(team, own))
+  expect((await itemOf('sources', own))?.findings).toContainEqual(expect.objectContaining({ key: 'untried' }))
+  const run = await pressRun(team, own)
+  await untilEnded(team.engine, run)
+  // A header adds to the stored size without making the replays slow.
+  await database().$executeRaw`update observation set exchanges = jsonb_set(exchanges, '{0,reply,headers,padding}',
+    to_jsonb(repeat('x', ${MAX_RECORDING_BYTES / 2}::int))) where run_id = ${run}`
   const message = expect.stringMatching(/one source: localhost:\d+ can move it alone/)
   await expect.poll(findings, { timeout: 60_000 }).toMatchObject([{ key: 'single', message }])
 }, 120_000)

@@ -11,9 +11,6 @@ import { readChecklistFacts } from './read-facts'
 
 const risksSchema = checklistRiskSchema.array()
 
-/** The waiver of a fixed item is deleted, so that it does not hide the risk if that returns. An unchecked item may not be fixed. */
-export const endsWaiver = ({ state, isUnchecked }: ReturnType<typeof checklistOf>[number]): boolean => state === 'done' && !isUnchecked
-
 /** Computes a deployment’s go-live checklist. @throws {Fault} `deployment_unknown`. */
 export async function getChecklist({ params: { id } }: Call<'getChecklist'>, request: Request): Reply<'getChecklist'> {
   const rows = await database().checklistWaiver.findMany({ where: { deploymentId: id } })
@@ -31,8 +28,9 @@ export async function getChecklist({ params: { id } }: Call<'getChecklist'>, req
       atMs: Number(createdMs),
     })),
   )
+  // The waiver of a fixed item is deleted, so that it does not hide the risk if that returns.
   for (const { item, createdMs } of rows)
-    if (items.some((one) => one.id === item && endsWaiver(one)))
+    if (items.some((one) => one.id === item && one.state === 'done'))
       await database().checklistWaiver.deleteMany({ where: { deploymentId: id, item, createdMs } })
   const { consumer = null, feeds = [] } = facts
   return {

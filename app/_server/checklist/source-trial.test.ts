@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isTrialDue, isWorthTrying, trialBackoffMs, withFindings, withoutFindings } from './source-trial'
-import { fullestObservationOf } from './source-trial-job'
+import { findFullestRecording } from './source-trial-job'
 
 const untried = { deciding: [], untried: ['A', 'B'], state: 'no-run' }
 const partial = { deciding: ['A'], untried: ['B'], state: 'tried' }
@@ -54,5 +54,5 @@ test('a trial uses the counted observation in which most sources answered', asyn
     exchanges: statuses.map((status) => ({ reply: { status } })),
   })
   const observations = [observe(1, 200, 400, 500), observe(2, 200, 200, 500), observe(3, 200, 200, 200)]
-  expect(fullestObservationOf({ observations, agreement: { set: observations.slice(0, 2) } })).toMatchObject(observations[1])
+  expect(await findFullestRecording([0, 1, 3], async (index) => observations[index])).toBe(observations[1])
 })

@@ -16,6 +16,9 @@ const WAIT_MS = 15_000
 const RETRY_MS = 60_000
 const MAX_RETRY_MS = 3_600_000
 
+/** Every replay parses all responses again, which takes minutes for several megabytes. */
+const TIMEOUT_MS = 600_000
+
 const replySchema = z.object({ deciding: z.string().array(), untried: z.string().array() }).nullable()
 
 interface Entry {
@@ -44,7 +47,7 @@ export function withFindings(known: Trial, found: z.output<typeof replySchema>):
   return { deciding, untried, state: found || known.state === 'tried' ? 'tried' : 'no-recording' }
 }
 
-/** A repeat keeps the state `tried` while it runs and if it fails, because any other one marks the checklist’s item as unchecked. */
+/** A repeat keeps the state `tried` while it runs and if it fails, so that the checklist’s advice does not change with every attempt. */
 export const withoutFindings = (known: Trial, attempt: { state: 'running' } | { state: 'failed'; code: string }): Trial => ({
   ...known,
   ...attempt,
@@ -83,7 +86,7 @@ async function runTrial(entry: Entry, runId: string): Promise<void> {
   entry.notBeforeMs = Number.POSITIVE_INFINITY
   entry.trial = withoutFindings(known, { state: 'running' })
   try {
-    const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial' })
+    const reply = await runJob({ name: 'sourceTrial', run: hexSchema(32).parse(runId) }, { lane: 'sourceTrial', timeoutMs: TIMEOUT_MS })
     entry.trial = withFindings(known, replySchema.parse(await reply.json()))
   } catch (error) {
     entry.trial = withoutFindings(known, { state: 'failed', code: problemOf(error).code })

@@ -20,3 +20,14 @@ test.each([
   const context = { bundle, catalogue, nowMs: NOW_MS, targets: targetsOf(graph, bundle), trigger: undefined }
   expect(await trySources(context, exchanges)).toEqual(expected)
 })
+
+test('a trial clears providers whose numbers take many probes to find in large responses', async () => {
+  const graph = JSON.parse(JSON.stringify(feedOf('ab')).replaceAll('$.price', '$.rows[170].price'))
+  const others = Object.fromEntries(Array.from({ length: 1_024 }, (_, at) => [`field${at}`, 1]))
+  const body = JSON.stringify({ rows: Array(512).fill({ price: '80.00' }), ...others, text: 'x'.repeat(230_000) })
+  const { http, exchanges } = recordExchanges({ request: async () => ({ ...(await answering('')()), body }) })
+  const { bundle, run } = runnerOf(graph)
+  await run(http.request)
+  const context = { bundle, catalogue, nowMs: NOW_MS, targets: targetsOf(graph, bundle), trigger: undefined }
+  expect(await trySources(context, exchanges)).toEqual({ deciding: [], untried: [] })
+})

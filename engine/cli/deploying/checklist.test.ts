@@ -27,10 +27,10 @@ test.each(['bank', 'own,max-age=soon', 'own,max-age=1h or 2h', 'own,decimals=', 
   (text) => expect(() => readConsumerOption(text)).toThrow(/^--consumer/),
 )
 
-test('an item that is not checked yet is named, and does not change the exit code', async () => {
+test('an item that a server of 0.5.0 calls done but unchecked counts as open', async () => {
   const items = [{ id: 'sources', state: 'done', isUnchecked: true, summary: 'It is not known yet.', findings: [], waiver: null }]
   serveReplies({ getChecklist: { items } })
   const printed = vi.spyOn(console, 'log').mockImplementation(() => {})
-  expect(await runChecklist(`0x${'1'.repeat(64)}`, { json: false })).toBe(0)
-  expect(printed.mock.calls.join('\n')).toMatch(/^pending sources .*Nothing is open. Not checked yet: sources.$/s)
+  expect(await runChecklist(`0x${'1'.repeat(64)}`, { json: false })).toBe(1)
+  expect(printed.mock.calls.join('\n')).toMatch(/^open +sources .*\n1 open/s)
 })

@@ -73,7 +73,9 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
   for (const item of unwaive) await client.deleteChecklistWaiver({ params: { id, item } })
   for (const { id: item, state, findings } of waive.length > 0 ? (await read()).items : [])
     if (waive.includes(item) && state !== 'done') await client.waiveChecklistItem({ params: { id, item }, body: { reason, findings } })
-  const { items, consumer, consumerNotes = [] } = await read()
+  const { items: sent, consumer, consumerNotes = [] } = await read()
+  // A server of 0.5.0 calls an item done before it has checked it.
+  const items = sent.map((item) => (item.isUnchecked ? { ...item, state: 'open' as const } : item))
   const open = items.filter(({ state }) => state === 'open').length
   if (values.json) console.log(JSON.stringify({ ok: open === 0, id, items }))
   else if (items.length === 0)
@@ -82,18 +84,13 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
     for (const item of items) printItem(item, id)
     if (consumer === null) console.log(`\nTo check the feeds for what will read them, add: --consumer ${CONSUMER_KINDS.join('|')}`)
     if (consumerNotes.length > 0) console.log(`\n${consumerNotes.map((note) => oneLine(note)).join('\n')}`)
-    const unchecked = items.flatMap((item) => (item.isUnchecked ? item.id : []))
-    const pending = unchecked.length > 0 ? ` Not checked yet: ${oneLine(unchecked.join(', '))}.` : ''
-    console.log(open === 0 ? `\nNothing is open.${pending}` : `\n${open} open.${pending} To accept a risk, add: --waive ITEM --reason TEXT`)
+    console.log(open === 0 ? '\nNothing is open.' : `\n${open} open. To accept a risk, add: --waive ITEM --reason TEXT`)
   }
   return open === 0 ? EXIT.ok : EXIT.different
 }
 
-function printItem(
-  { id, state, isUnchecked, summary, findings, waiver }: ReplyOf<'getChecklist'>['items'][number],
-  deployment: string,
-): void {
-  console.log(`${oneLine(isUnchecked ? 'pending' : state).padEnd(8)}${oneLine(id).padEnd(12)}${oneLine(summary)}`)
+function printItem({ id, state, summary, findings, waiver }: ReplyOf<'getChecklist'>['items'][number], deployment: string): void {
+  console.log(`${oneLine(state).padEnd(8)}${oneLine(id).padEnd(12)}${oneLine(summary)}`)
   const lines =
     state === 'open'
       ? [

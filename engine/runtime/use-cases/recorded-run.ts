@@ -8,9 +8,13 @@ import { loadState } from '../runs/state'
 import type { CaseDeps } from './deps'
 
 /** Assembles what a rehearsal needs of a finished run. Unlike evidence, it needs no roster and executes nothing. */
-export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex): Promise<LoadedRecording> {
+export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex, workers?: readonly Hex[]): Promise<LoadedRecording> {
   const { store } = deps
-  const [observations, agreement, attestations] = await Promise.all([store.recordings(id), store.agreement(id), store.attestations(id)])
+  const [observations, agreement, attestations] = await Promise.all([
+    store.recordings(id, workers),
+    store.agreement(id),
+    store.attestations(id),
+  ])
   // The run is read after its details, so that details which were pruned in the meantime are never taken for complete ones.
   const run = await store.run(id)
   if (!run || run.clearedMs !== null) return 'pruned'

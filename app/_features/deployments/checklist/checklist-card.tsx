@@ -24,8 +24,8 @@ export function ChecklistCard({ deployment, chains }: { deployment: Deployment; 
   // The sheet belongs to the card, because its item’s row disappears as soon as the new version is signed.
   const [focus, setFocus] = useState<SheetFocus>()
   const items = query.state === 'ready' ? query.data.items : []
-  const count = (state: string) => items.filter((item) => item.state === state && !item.isUnchecked).length
-  const shown = items.filter(({ state, isUnchecked }) => showsAll || state === 'open' || isUnchecked)
+  const count = (state: string) => items.filter((item) => item.state === state).length
+  const shown = items.filter(({ state }) => showsAll || state === 'open')
   return (
     <Card
       flush

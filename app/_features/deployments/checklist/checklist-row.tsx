@@ -15,7 +15,7 @@ import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ConsumerButton } from './consumer-button'
 import { checklistTexts as texts } from './texts'
 
-const ICONS = { done: CircleCheck, open: Circle, waived: CircleMinus, unchecked: CircleHelp }
+const ICONS = { done: CircleCheck, open: Circle, waived: CircleMinus }
 
 interface Props {
   item: ChecklistItem
@@ -35,16 +35,14 @@ export function ChecklistRow({ item, deployment, isLastOpen, children }: Props &
     onError: toastProblem(texts.waiver.failed),
     onSettled: () => refresh(deployment.id),
   })
-  const mark = item.isUnchecked ? 'unchecked' : state
-  const Icon = ICONS[mark]
+  const Icon = ICONS[state]
   const named = (action: string) => ({ 'aria-label': `${action}: ${title}`, children: action })
   return (
     <li className="border-line border-t px-4 py-1.5 text-xs">
       <div className="flex min-h-control-sm flex-wrap items-center gap-x-2">
-        <Icon size={14} role="img" aria-label={texts.states[mark]} className={mark === 'done' ? 'text-ok' : 'text-ink-3'} />
+        <Icon size={14} role="img" aria-label={texts.states[state]} className={state === 'done' ? 'text-ok' : 'text-ink-3'} />
         <span className="w-28 font-medium max-sm:flex-1">{title}</span>
         <p className="wrap-anywhere min-w-0 flex-1 text-ink-2 max-sm:order-last max-sm:basis-full">
-          {item.isUnchecked && `${texts.states.unchecked}. `}
           {summary} {waiver && state === 'open' && texts.waiver.lapsed}
           {waiver && state === 'waived' && (
             <span className="block text-ink-3">

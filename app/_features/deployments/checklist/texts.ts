@@ -4,7 +4,7 @@ export const checklistTexts = {
   failed: 'The checklist did not load',
   open: (count: number) => (count === 0 ? 'Nothing is open' : `${count} open`),
   closed: (done: number, waived: number) => (waived === 0 ? `${done} done` : `${done} done, ${waived} waived`),
-  states: { done: 'Done', open: 'Open', waived: 'Waived', unchecked: 'Not checked yet' },
+  states: { done: 'Done', open: 'Open', waived: 'Waived' },
   fix: 'Fix',
   askAdmin: 'Ask an admin to do this.',
   needsOwner: 'Select the owner’s account in the top bar first.',

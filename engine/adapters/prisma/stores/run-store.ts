@@ -45,8 +45,8 @@ export interface RunStore {
   /** Returns a run’s signed observations, without their exchanges and traces. */
   observations(run: Hex): Promise<Observation[]>
   observationRecords(run: Hex): Promise<ObservationRecord[]>
-  /** Returns a run’s signed observations with their exchanges, but without their traces, which are several times as large. */
-  recordings(run: Hex): Promise<(Observation & Pick<ObservationRecord, 'exchanges'>)[]>
+  /** Returns a run’s signed observations with their exchanges, but without their traces, which are several times as large. `workers` limits them. */
+  recordings(run: Hex, workers?: readonly Hex[]): Promise<(Observation & Pick<ObservationRecord, 'exchanges'>)[]>
   /** Returns null if the run has no agreement, or has been pruned. */
   agreement(run: Hex): Promise<Agreement | null>
   attestations(run: Hex): Promise<Attestation[]>
@@ -179,16 +179,18 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         trace: isTrace(trace) ? trace : {},
       }))
     },
-    async recordings(run) {
+    async recordings(run, workers) {
+      if (workers?.length === 0) return []
       const rows = await db.observation.findMany({
-        where: { runId: run },
+        where: { runId: run, ...(workers && { worker: { in: [...workers] } }) },
         select: { body: true, signature: true, exchanges: true },
         orderBy: { worker: 'asc' },
       })
-      return (await orPacked(run, rows)).map(({ body, signature, exchanges }) => ({
+      const all = (await orPacked(run, rows)).map(({ body, signature, exchanges }) => ({
         ...observationSchema.parse({ body, signature }),
         exchanges: z.array(exchangeSchema).parse(exchanges),
       }))
+      return all.filter(({ body }) => workers?.includes(body.worker) ?? true)
     },
     async agreement(run) {
       const row = await db.agreement.findUnique({ where: { runId: run } })

@@ -39,7 +39,7 @@ test.each<[string, string, Change]>([
   ['demo data', 'sources', { sources: { ...ready.sources, isDemo: true } }],
   ['an unconfirmed pay list', 'sources', { unconfirmedLists: ['pay'] }],
   ['a source without guards', 'sources', { sources: { ...ready.sources, unguarded: ['api.example.com'] } }],
-  ['a source in which the trial has found no number', '', untried('tried')],
+  ['a source in which the trial has found no number', 'sources', untried('tried')],
   ['a lost source', 'sources', { sources: { ...ready.sources, lost: 1 } }],
   ['simulated workers', 'operators,approvers', { operators: null }],
   ['three operators', 'operators', { operators: { ...ready.operators, count: 3 } }],
@@ -70,6 +70,8 @@ test.each<[string, string, Change, Change]>([
   ['another feed lacks a controller', 'open', on({ controllers: ['none'] }), on({ controllers: ['none', 'none'] })],
   ['it moves to another chain', 'open', on({ budgets: [] }), on({ id: 'eip155:10', budgets: [] })],
   ['an operator joins', 'waived', { operators: { ...ready.operators, count: 2 } }, { operators: { ...ready.operators, count: 3 } }],
+  ['an untried provider stays untried', 'waived', untried('tried'), untried('running')],
+  ['a provider is untried beside the accepted risk', 'open', { sources: { ...ready.sources, isDemo: true } }, untried('no-run', true)],
   ['the item is fixed', 'done', { backupMs: null }, {}],
 ])('when %s, a waived item is %s', (_, state, before, after) => {
   const waivers = notDone(before).map(({ id, findings }) => ({ item: id, risks: findings, reason: '', by: null, atMs: 0 }))
@@ -82,15 +84,15 @@ test('a new feed’s gas can be done, but its duration is not promised', () => {
   expect(items.find(({ id }) => id === 'gas')).toMatchObject({ state: 'done', summary })
 })
 
-test.each(['no-run', 'no-recording', 'running', 'failed', 'tried'] as const)('a trial in the state %s opens no item', (state) => {
-  const item = checklistOf({ ...ready, ...untried(state) }, []).find(({ id }) => id === 'sources')
-  expect(item).toMatchObject({ state: 'done', findings: [], summary: expect.stringContaining('not known yet') })
-  expect(item?.isUnchecked).toBe(state === 'tried' ? undefined : true)
-})
-
-test('a trial that is repeated after a restart does not end the waiver of another risk', () => {
-  const waiver = { item: 'sources', risks: [{ key: 'demo', severity: 0 }], reason: 'A testnet', by: null, atMs: 0 }
-  expect(checklistOf({ ...ready, ...untried('running', true) }, [waiver]).find(({ id }) => id === 'sources')?.state).toBe('waived')
+test.each([
+  ['no-run', 'Run now'],
+  ['no-recording', 'Run now'],
+  ['running', 'in a minute'],
+  ['failed', 'stress test'],
+  ['tried', 'waive'],
+] as const)('a provider that is untried in the state %s opens the item, which says what to do', (state, advice) => {
+  const findings = [{ key: 'untried', message: expect.stringContaining('a.example'), remedy: expect.stringContaining(advice) }]
+  expect(notDone(untried(state))).toMatchObject([{ id: 'sources', state: 'open', findings }])
 })
 
 describe('sources that are contracts', () => {

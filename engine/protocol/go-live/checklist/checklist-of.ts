@@ -19,8 +19,6 @@ interface ChecklistItem {
   id: ChecklistItemId
   title: string
   state: 'done' | 'open' | 'waived'
-  /** Set on a done item that has no finding so far, but whose check has not finished. */
-  isUnchecked?: true
   summary: string
   findings: ChecklistFinding[]
   /** On an open item, the waiver has lapsed. */
@@ -47,15 +45,14 @@ const CHECKS: Record<ChecklistItemId, [title: string, check: (facts: ChecklistFa
 export const coversRisks = (accepted: readonly Risk[], current: readonly Risk[]): boolean =>
   current.every(({ key, severity }) => accepted.some((risk) => risk.key === key && severity <= risk.severity))
 
-/** Computes a deployment’s go-live checklist. An item whose facts are unknown is open, or else marked as unchecked. */
+/** Computes a deployment’s go-live checklist. An item whose facts are unknown is open. */
 export function checklistOf(facts: ChecklistFacts, waivers: readonly Waiver[]): ChecklistItem[] {
   return CHECKLIST_ITEMS.flatMap((id): ChecklistItem | [] => {
     const [title, check] = CHECKS[id]
     const result = check(facts)
     if (!result) return []
-    const { done, findings, notes = [], isUnchecked } = result
-    if (findings.length === 0)
-      return { id, title, state: 'done', ...(isUnchecked && { isUnchecked }), summary: [done, ...notes].join(' '), findings, waiver: null }
+    const { done, findings, notes = [] } = result
+    if (findings.length === 0) return { id, title, state: 'done', summary: [done, ...notes].join(' '), findings, waiver: null }
     const waiver = waivers.find(({ item }) => item === id) ?? null
     const state = waiver && coversRisks(waiver.risks, findings) ? 'waived' : 'open'
     return { id, title, state, summary: [...findings.map(({ message }) => message), ...notes].join(' '), findings, waiver }

@@ -95,7 +95,6 @@ export function checkSources({ sources, chains, unconfirmedLists = [] }: Checkli
   return {
     done: count === 0 ? 'It fetches no data.' : independence.verdict,
     notes: independence.notes,
-    isUnchecked: independence.isUnchecked,
     findings,
   }
 }

@@ -4,12 +4,14 @@ import { type ChecklistFinding, finding } from './items'
 
 type Facts = Pick<ChecklistFacts, 'sources' | 'chains'>
 
+const BY_HAND = 'run the stress test in the editor, and waive this item if it names no source that decides alone'
+
 const UNTRIED_REMEDIES = {
-  'no-run': 'The sources are tried with the responses of a successful run. Wait until this version has finished one.',
-  'no-recording': 'The run’s responses were not kept, or are too large to try. Wait for a later run, or run the stress test in the editor.',
-  running: 'The sources are being tried. Read the checklist again in a minute.',
-  tried: 'The recorded run has no usable number from there. Wait for a later run, or run the stress test in the editor.',
-  failed: 'The trial failed, and will be repeated. If it keeps failing, run the stress test in the editor.',
+  'no-run': 'The sources are tried with the responses of a successful run. Wait until this version has finished one, or choose “Run now”.',
+  'no-recording': 'The run’s responses were not kept. Wait for a later run, or choose “Run now”.',
+  running: 'The sources are being tried. Read the checklist again in a minute. Large responses can take ten minutes.',
+  tried: `The run got no usable number from there. Later runs are tried at least once an hour, so repair a source that fails, and wait for one that is closed. If it never gives a number, ${BY_HAND}.`,
+  failed: `The trial failed, and will be repeated. If it keeps failing, ${BY_HAND}.`,
 }
 
 const MAX_NAMED = 4
@@ -21,7 +23,7 @@ function nameSome(names: readonly string[]): string {
 }
 
 /** Names the sources that can move a written value alone. A contract’s own rate is no finding, because no second source exists for it. */
-export function checkIndependence(facts: Facts): { verdict: string; findings: ChecklistFinding[]; notes: string[]; isUnchecked: boolean } {
+export function checkIndependence(facts: Facts): { verdict: string; findings: ChecklistFinding[]; notes: string[] } {
   const { trial, roles: { contracts = [], quotes = [] } = {} } = facts.sources
   const { deciding, untried, state, code } = trial
   const ofKind = (wanted: string) => deciding.filter((name) => contracts.some(({ provider, kind }) => provider === name && kind === wanted))
@@ -46,6 +48,13 @@ export function checkIndependence(facts: Facts): { verdict: string; findings: Ch
         'Add another pool or an exchange, and deploy a new version. If the token trades nowhere else, check what it costs to move the pool, and waive this item.',
         pools.length - 1,
       ),
+    untried.length > 0 &&
+      finding(
+        'untried',
+        `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`,
+        UNTRIED_REMEDIES[state],
+        untried.length - 1,
+      ),
   ].filter((one) => one !== false)
   const notes = [
     ...(rates.length > 0
@@ -53,16 +62,8 @@ export function checkIndependence(facts: Facts): { verdict: string; findings: Ch
       : []),
     ...describeChains(facts),
   ]
-  const unknown = `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`
-  // What a finished trial leaves out is not waited for, because some sources never give a number, such as a randomness beacon.
-  const isUnchecked = untried.length > 0 && state !== 'tried'
-  const verdict =
-    untried.length > 0
-      ? `${unknown} ${UNTRIED_REMEDIES[state]}`
-      : rates.length > 0
-        ? 'No written value depends on a single market or API.'
-        : 'No written value depends on a single source.'
-  return { verdict, findings, notes, isUnchecked }
+  const verdict = `No written value depends on a single ${rates.length > 0 ? 'market or API' : 'source'}.`
+  return { verdict, findings, notes }
 }
 
 function describeChains({ sources: { roles, chainNames = {} }, chains }: Facts): string[] {

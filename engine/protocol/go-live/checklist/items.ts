@@ -37,8 +37,6 @@ export interface Check {
   findings: ChecklistFinding[]
   /** What the owner should know whether or not the item is done. */
   notes?: string[]
-  /** Whether a part of the check has not run yet. That is no finding, because scripts read the checklist right after deploying. */
-  isUnchecked?: boolean
 }
 
 /** Builds a finding. */
