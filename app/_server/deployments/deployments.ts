@@ -7,6 +7,7 @@ import {
   explainNoBacktest,
   findBrick,
   generationOf,
+  isSafeWatchSubject,
   keyChangesSchema,
   ownerKeySchema,
   readBundle,
@@ -121,8 +122,10 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     failedSources: lastFailure && (await findBlamedSources(db, lastFailure.lastRunId, content)),
     firstQueuedRun: summary.health.queue ? await findFirstQueuedRun(db, id) : undefined,
     findings: health.get(id)?.findings,
-    notices: presentAlerts(await installation().listAlerts(id)).filter(({ code, sinceMs }) =>
-      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running' || code === 'unapproved_action',
+    notices: presentAlerts(await installation().listAlerts(id)).filter(({ code, subject, sinceMs }) =>
+      code === 'operator_stopped'
+        ? sinceMs === summary.operatorStop?.atMs
+        : row.status === 'running' || code === 'unapproved_action' || isSafeWatchSubject(subject),
     ),
     hasAlertChannel: await installation().hasDestination(ownerKeySchema.parse(row.ownerKey), id),
     hasChecklist: row.status !== 'closed' && ![...summary.chains, ...(summary.substrateChains ?? [])].every(isEmbeddedChain),

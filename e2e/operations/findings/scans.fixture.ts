@@ -1,5 +1,6 @@
 import type { AlertRecord } from '@/engine/adapters/prisma/store'
 import { findingsOf } from '@/engine/protocol/health/findings/findings-of'
+import { SECOND_SUBJECT } from '@/engine/protocol/health/findings/separate-faults'
 import { advanceAlerts } from '@/engine/runtime/alerts/advance-alerts'
 import { markAlertSent } from '@/engine/runtime/alerts/alert-state'
 import { incidentsOf } from '@/engine/runtime/alerts/incidents-of'
@@ -18,7 +19,9 @@ export function scan(spans: readonly Span[], minutes: readonly number[], before:
     const nowMs = timeOf(minute)
     const changes = spans.flatMap(([fault, from, to, seen = from]) => (minute >= seen && minute < to ? fault(timeOf(from), nowMs) : []))
     const open = stored.flatMap(({ state, subject }) => (state === 'new' || state === 'told' ? subject : []))
-    const advanced = advanceAlerts(stored, incidentsOf(ID, findingsOf(factsAt(nowMs, changes), nowMs), open, nowMs), nowMs)
+    const second = stored.find(({ subject }) => subject === SECOND_SUBJECT && open.includes(subject))
+    const facts = factsAt(nowMs, [...changes, { details: { secondFaultSinceMs: second?.sinceMs } }])
+    const advanced = advanceAlerts(stored, incidentsOf(ID, findingsOf(facts, nowMs), open, nowMs), nowMs)
     sent.push(...advanced.flatMap(({ alert, isDue }) => (isDue ? { ...alert, minute } : [])))
     stored = advanced.map(({ alert, isDue }) => (isDue ? markAlertSent(alert, nowMs) : alert))
   }

@@ -110,6 +110,8 @@ export interface HealthDetails {
   failingFeeds: { nodes: string[]; reason: string; remedy: string } | null
   /** How many consecutive failed runs raise an alert, or null for the default. */
   alertAfter: number | null
+  /** The start of the fault whose open alert has `SECOND_SUBJECT`. */
+  secondFaultSinceMs?: number | null | undefined
   /** The texts and the fix for the failed runs, if their traces show the cause. */
   explained?: Partial<Problem> | undefined
   delayedRuns?: readonly { id: Hex; number: number; status: string; reason: string }[]

@@ -37,8 +37,11 @@ test.each([
   expect(incidents.filter(isRecorded).map(({ subject }) => subject)).toEqual(history)
 })
 
-test('a paused or closed deployment has no alerts', () => {
-  expect(['healthy', 'late', 'failing', 'paused', 'closed'].filter(isAlerted)).toEqual(['healthy', 'late', 'failing'])
+test('a paused or closed deployment has only the alerts about what its Safes still permit', () => {
+  const states = ['healthy', 'late', 'failing', 'paused', 'closed']
+  const alertedIn = (subject: string) => states.filter((state) => isAlerted(state, { subject }))
+  for (const subject of ['', '(chain) safe_not_granted eip155:1']) expect(alertedIn(subject)).toEqual(['healthy', 'late', 'failing'])
+  for (const subject of ['(chain) safe left eip155:1', '(check) safe eip155:1']) expect(alertedIn(subject)).toEqual(states)
 })
 
 test.each([

@@ -3,10 +3,12 @@ import { Fault } from '../../../bricks/kit'
 import type { AlertRecord, StoppedDeployment, WatchedDeployment } from '../../adapters/prisma/store'
 import { groupBy } from '../../protocol/agree/group-by'
 import { MIN_FAILING } from '../../protocol/health/findings/run-problems'
+import { isSafeWatchSubject } from '../../protocol/health/safe-watch'
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { markProgress } from '../async/stuck-loops'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
+import { listSafeWatches } from '../health/checks/safe-watch'
 import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-stops'
 import { type AlertChange, advanceAlerts } from './advance-alerts'
 import { alertMessage, digestMessage, heldNameOf, holdDigests, testMessage } from './alert-messages'
@@ -15,7 +17,7 @@ import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { incidentsOf } from './incidents-of'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
-import { checksOfScan, findingsOfScan, isAlerted, isRecorded } from './scan-rules'
+import { checksOfScan, findingsOfScan, isAlerted, isRecorded, isStopped } from './scan-rules'
 import { isUnapprovedAlert, processUnapprovedAlerts } from './unapproved-actions'
 import { isRecoveryUnproven } from './unproven-recovery'
 
@@ -81,7 +83,8 @@ export const firstScanDelayMs = (dueMs: number, startMs: number): number => Math
 type DueItem = AlertChange & { of: WatchedDeployment | StoppedDeployment }
 
 /**
- * Creates the scans of the alert loop. They cover running deployments, those that an admin has stopped, and newly added destinations.
+ * Creates the scans of the alert loop. They cover running deployments, those that an admin has stopped, those whose Safes are still watched,
+ * and newly added destinations.
  */
 export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
   const { store, clock } = deps
@@ -159,15 +162,21 @@ export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
     const stored = groupBy<AlertRecord, string>(alerts, ({ deploymentId }) => deploymentId)
     const scope = ids ? 'quick' : 'full'
     const isEngineUp = !deps.isStandby
-    const health = await assessDeployments(deps, { ids, checks: checksOfScan(scope, isEngineUp), scope, hasDetails: true, isEngineUp })
-    const affected = [...health].filter(([id, { state, findings }]) => isAlerted(state) && (findings[0] || stored.has(id)))
+    const watched = ids ? [] : (await listSafeWatches(deps)).flatMap(({ id, status }) => (status === 'running' ? [] : id))
+    // A recovery may still be unsent when the watch of a Safe ends.
+    const stoppedIds = [...watched, ...alerts.flatMap(({ deploymentId, subject }) => (isSafeWatchSubject(subject) ? deploymentId : []))]
+    const checks = checksOfScan(scope, isEngineUp)
+    const health = await assessDeployments(deps, { ids, stoppedIds, checks, scope, hasDetails: true, isEngineUp })
+    const affected = [...health].filter(([id, { findings }]) => findings[0] || stored.has(id))
     const nowMs = clock.nowMs()
-    const running = (await store.watched(affected.map(([id]) => id))).map((of) => {
-      const [own, findings] = [stored.get(of.id) ?? [], health.get(of.id)?.findings ?? []]
-      const open = own.flatMap(({ state, subject }) => (state === 'new' || state === 'told' ? subject : []))
-      return { of, own, incidents: incidentsOf(of.id, findingsOfScan(scope, findings), open, nowMs) }
+    const assessed = (await store.watched(affected.map(([id]) => id))).map((of) => {
+      const { state = 'closed', findings = [] } = health.get(of.id) ?? {}
+      const own = stored.get(of.id)?.filter((alert) => isAlerted(state, alert)) ?? []
+      const open = own.flatMap((alert) => (alert.state === 'new' || alert.state === 'told' ? alert.subject : []))
+      const alerted = findingsOfScan(scope, findings).filter((finding) => isAlerted(state, finding))
+      return { of, own, state, incidents: incidentsOf(of.id, alerted, open, nowMs) }
     })
-    const history = running.flatMap(({ incidents }) => incidents.filter(isRecorded))
+    const history = assessed.flatMap(({ state, incidents }) => (isStopped(state) ? [] : incidents.filter(isRecorded)))
     // An engine records its own outage when it is back.
     if (isEngineUp) await store.recordIncidents(history, nowMs, ids)
     const stopped = (ids ? [] : await store.stopped(nowMs - CLOSE_ALERT_TTL_MS)).map((of) => ({
@@ -175,7 +184,7 @@ export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
       own: stored.get(of.id)?.filter((alert) => isStopAlertActive(of, alert)) ?? [],
       incidents: incidentsOfStop(of),
     }))
-    const changes = [...running, ...stopped].flatMap(({ of, own, incidents }) =>
+    const changes = [...assessed, ...stopped].flatMap(({ of, own, incidents }) =>
       advanceAlerts(own, incidents, nowMs).map((one) => ({ ...one, of })),
     )
     const kept = new Set(changes.map(({ alert }) => keyOf(alert)))

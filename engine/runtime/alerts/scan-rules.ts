@@ -1,3 +1,4 @@
+import { isSafeWatchSubject } from '../../protocol/health/safe-watch'
 import { ALL_CHECKS, PAGE_CHECKS } from '../health/checks'
 import type { incidentsOf } from './incidents-of'
 
@@ -10,8 +11,11 @@ export function checksOfScan(scope: Scope, isEngineUp: boolean) {
   return scope === 'quick' ? PAGE_CHECKS : ALL_CHECKS
 }
 
-/** Whether the findings of a deployment in this state of health lead to alerts. */
-export const isAlerted = (state: string): boolean => state !== 'paused' && state !== 'closed'
+/** Whether a state of health is that of a deployment which does not run. Its history then has no open incident. */
+export const isStopped = (state: string): boolean => state === 'paused' || state === 'closed'
+
+/** Whether a subject has an alert in this state of health. Only the watch of its Safes goes on while a deployment is paused or closed. */
+export const isAlerted = (state: string, { subject }: { subject: string }): boolean => !isStopped(state) || isSafeWatchSubject(subject)
 
 /** A quick scan can follow a restart at once, so it leaves the alerts for delays and missing operators to the next full scan. */
 export function findingsOfScan(scope: Scope, findings: Findings): Findings {

@@ -2,6 +2,7 @@ import { isOpenAt } from '../../../bricks/kit/hours/schedule'
 import type { AlertRecord, WatchedDeployment } from '../../adapters/prisma/store'
 import { intermittentOutputsOf } from '../../protocol/evaluate/availability'
 import { feedSubjectOf } from '../../protocol/health/findings/run-problems'
+import { SECOND_SUBJECT } from '../../protocol/health/findings/separate-faults'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { HealthDeps } from '../health/checks/check'
@@ -27,7 +28,7 @@ export async function isRecoveryUnproven(
   return health.availability.some(({ node, state }) => {
     const schedule = outputs.get(node)?.schedule
     // Closed sources are not requested, so they cannot have caused an incident.
-    if (!schedule || !isOpenAt(schedule, alert.sinceMs) || !['', feedSubjectOf(node)].includes(alert.subject)) return false
+    if (!schedule || !isOpenAt(schedule, alert.sinceMs) || !['', SECOND_SUBJECT, feedSubjectOf(node)].includes(alert.subject)) return false
     return state !== 'open' || health.staleSinceMs !== null || failing !== null || Boolean(failingFeeds?.nodes.includes(node))
   })
 }

@@ -31,6 +31,8 @@ export type { HealthDeps }
 interface AssessOptions {
   /** The deployments to assess. The default is all running ones. */
   ids?: readonly string[] | undefined
+  /** Paused or closed deployments to assess beside all running ones. */
+  stoppedIds?: readonly string[]
   /** The checks to run now. The others count with the results of the engine’s last scan. */
   checks?: readonly Check[]
   scope?: CheckScope
@@ -65,11 +67,15 @@ export async function listTagReads(deps: HealthDeps): Promise<TagRead[]> {
  */
 export async function assessDeployments(
   deps: HealthDeps,
-  { ids, checks = [], scope = 'page', hasDetails, isEngineUp }: AssessOptions = {},
+  { ids, stoppedIds = [], checks = [], scope = 'page', hasDetails, isEngineUp }: AssessOptions = {},
 ): Promise<Map<string, DeploymentHealth>> {
   if (ids?.length === 0) return new Map()
   const { store, clock } = deps
-  const [activities, engines, lags] = await Promise.all([store.deploymentActivity(ids), isEngineUp ? 1 : store.engines(), store.nodeLags()])
+  const [activities, engines, lags] = await Promise.all([
+    store.deploymentActivity(ids, stoppedIds),
+    isEngineUp ? 1 : store.engines(),
+    store.nodeLags(),
+  ])
   // The activity is judged as of now, however long the checks take.
   const nowMs = clock.nowMs()
   const texts = new Map<string, Promise<string>>()
@@ -81,7 +87,10 @@ export async function assessDeployments(
     }),
   )
   const running = deployments.flatMap(({ activity, chainIds }) => (activity.status === 'running' ? { ...activity, chainIds } : []))
-  const checked = await runChecks(deps, checks, running, scope)
+  const stopped = activities.flatMap((activity) => (activity.status === 'running' ? [] : { ...activity, chainIds: [] }))
+  const checksOfStopped = checks.filter(({ coversStopped }) => coversStopped && stopped.length > 0)
+  const results = await Promise.all([runChecks(deps, checks, running, scope), runChecks(deps, checksOfStopped, stopped, scope)])
+  const checked = new Map(results.flatMap((found) => [...found]))
   const chainFactsOf = await loadChainFacts(deps)
   const mayHold = deployments.filter(({ activity, plan }) => plan.holders.length > 0 && activity.status !== 'closed')
   const states = await store.newestStates(mayHold.flatMap(({ activity, plan }) => plan.holders.map(({ step }) => [activity.id, step.id])))

@@ -4,6 +4,7 @@ import type { RecipientProgress } from '../../../../bricks/kit'
 import type { Notice } from '../../../../prisma/client/client'
 import type { Incident, OpenIncident } from '../../../interfaces'
 import type { HealthDetails } from '../../../protocol/health/facts'
+import { SECOND_SUBJECT } from '../../../protocol/health/findings/separate-faults'
 import type { SourceStep } from '../../../protocol/health/sources/source-plan'
 import type { RunDigest } from '../../../protocol/health/sources/source-results'
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
@@ -14,6 +15,7 @@ import { createForkGasStore, type ForkGasStore } from '../queries/fork-gas'
 import { loadRunDigest } from '../queries/observation-digests'
 import { FIRST_OPEN_ITEMS } from '../queries/open-item-causes'
 import { recordIncidents } from '../queries/record-incidents'
+import { createSafeWatchStore, type SafeWatchStore } from '../queries/safe-watches'
 import { createSourceCheckStore, type SourceCheckStore } from '../queries/source-checks'
 import { toHex } from '../rows'
 
@@ -72,7 +74,7 @@ export interface SkippedTrigger {
 }
 
 /** Stores alerts to owners, and reads the facts from which incidents are detected. */
-export interface AlertStore extends SourceCheckStore, ForkGasStore {
+export interface AlertStore extends SourceCheckStore, ForkGasStore, SafeWatchStore {
   watched(ids: readonly string[]): Promise<WatchedDeployment[]>
   /** Returns the running deployments whose failure streak has reached its alert threshold, or has ended, since their incident was recorded. */
   changedStreaks(defaultThreshold: number): Promise<Hex[]>
@@ -118,6 +120,7 @@ const watchedSchema = z.array(
       .nullable(),
     failingFeeds: z.object({ nodes: z.array(z.string()), reason: z.string(), remedy: z.string() }).nullable(),
     alertAfter: z.int().nullable(),
+    secondFaultSinceMs: time.nullable(),
   }),
 )
 
@@ -156,6 +159,8 @@ export function createAlertStore(db: Database): AlertStore {
               from failing_feeds where deployment_id = d.id) f) as "failingFeeds",
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
+            (select since_ms from notice where deployment_id = d.id and subject = ${SECOND_SUBJECT} and state in ('new', 'told'))
+              as "secondFaultSinceMs",
             ${FIRST_OPEN_ITEMS} as "firstOpenItems",
             (select jsonb_build_object('id', id, 'reason', reason) from run where deployment_id = d.id and ended_ms is not null
               order by created_ms desc limit 1) as "lastRun"
@@ -215,6 +220,7 @@ export function createAlertStore(db: Database): AlertStore {
     },
     ...createSourceCheckStore(db),
     ...createForkGasStore(db),
+    ...createSafeWatchStore(db),
     runDigest: (run, steps) => loadRunDigest(db, run, steps),
     async alerts(deployment) {
       const rows = await db.notice.findMany({

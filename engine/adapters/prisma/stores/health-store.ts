@@ -55,8 +55,8 @@ export interface DaySpending {
 
 /** Stores deployments’ uptime, and reads the data from which their health is assessed. */
 export interface HealthStore {
-  /** Returns the activity of the given deployments, or of all running ones. The cost does not grow with the number of runs. */
-  deploymentActivity(ids?: readonly string[]): Promise<DeploymentActivity[]>
+  /** Returns the activity of the given deployments, or of all running ones and `otherIds`. The cost does not grow with the number of runs. */
+  deploymentActivity(ids?: readonly string[], otherIds?: readonly string[]): Promise<DeploymentActivity[]>
   saveCheckedProblems(problems: readonly (readonly [deployment: Hex, readonly Problem[]])[]): Promise<void>
   /** Stores when the first alert scan is due, and returns that time. An earlier one stays, unless it is before `oldestMs`. */
   scheduleFirstScan(dueMs: number, oldestMs: number): Promise<number>
@@ -218,7 +218,7 @@ export function createHealthStore(db: Database): HealthStore {
     async clearFirstScan() {
       await db.$executeRaw`update instance set first_scan_ms = null where first_scan_ms is not null`
     },
-    async deploymentActivity(ids) {
+    async deploymentActivity(ids, otherIds = []) {
       // Postgres overestimates the lateral joins, and would spend longer compiling the query than running it.
       const [, rows] = await db.$transaction([
         db.$queryRaw`select set_config('jit', 'off', true)`,
@@ -254,7 +254,7 @@ export function createHealthStore(db: Database): HealthStore {
           left join trigger_cursor t on t.deployment_id = d.id
           left join chain_cursor c on c.deployment_id = d.id
           left join lateral (${LAST_WRITE}) w on true
-          where ${ids ? Prisma.sql`d.id = any(${ids})` : Prisma.sql`d.status = 'running'`}`,
+          where ${ids ? Prisma.sql`d.id = any(${ids})` : Prisma.sql`d.status = 'running' or d.id = any(${otherIds}::text[])`}`,
       ])
       return activitySchema.parse(rows)
     },

@@ -44,7 +44,7 @@ export const problemSchema = z.object({
   failedMs: z.number().nullish(),
   /** True if that run failed in no brick, as when its workers cannot read the last value of a feed. */
   isOutsideBricks: z.boolean().optional(),
-  /** The subjects of the feeds that it concerns, if others can go on. */
+  /** The subjects of the feeds or calls that it concerns, if others can go on. */
   feeds: z.array(z.string()).optional(),
   fix: fixSchema.optional(),
   /** The name of the check that found it. */

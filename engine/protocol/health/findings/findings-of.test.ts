@@ -64,6 +64,12 @@ test.each([
   ['advice and a low balance', checked('backup_overdue', 'relayer_low'), 'degraded', ['relayer_low', 'backup_overdue']],
   ['a low balance and no grant', checked('relayer_low', 'safe_not_granted'), 'failing', ['safe_not_granted', 'relayer_low']],
   ['unfinished work in a pause', { ...unfinished, status: 'paused' }, 'paused', ['value_held', 'open_items', 'run_failed']],
+  [
+    'a grant left after closing',
+    { checked: [{ cause: 'safe_too_wide', subject: 'a', check: 'safe/limits' }], status: 'closed' },
+    'closed',
+    ['safe_too_wide'],
+  ],
   ['failed runs before it was closed', { failures, status: 'closed' }, 'closed', []],
 ])('a deployment with %s', (_, change, shown, causes) => {
   const result = health(change)
@@ -160,7 +166,11 @@ describe('a delay', () => {
     [...delayProblems({ ...webhook, ...facts }, [{ cause: 'read_late', sinceMs: ago(5), targets: [], ...delay }], NOW)][0]
 
   test('has its own subject only if it began well after the last failed run', () => {
-    const subjects = [ago(6), ago(7), null].map((failedMs) => describeDelay({}, { details: { failing: { failedMs } } }).subject)
+    const subjectAfter = (failedMs) => {
+      const facts = { ...webhook, failures, details: { failing: { failedMs } } }
+      return findingsOf(facts, NOW, { delays: [{ cause: 'read_late', sinceMs: ago(5), targets: [] }] })[1].subject
+    }
+    const subjects = [ago(6), ago(7), null].map(subjectAfter)
     expect(subjects).toEqual(['', deploymentSubjectOf('delay'), ''])
   })
 

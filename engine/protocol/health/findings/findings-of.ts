@@ -4,12 +4,14 @@ import { quorumOf } from '../../deploy/quorum'
 import type { HealthFacts } from '../facts'
 import { describeFailover } from '../failover'
 import { timingOf } from '../find-delays'
+import { SAFE_WATCH_CHECK } from '../safe-watch'
 import { THROTTLED_FOR_MS } from '../throttling'
 import { describeTriggerProblem } from '../trigger-problem'
 import { CAUSE_NAMES, CAUSES } from './causes'
 import { chainProblems } from './chain-problems'
 import { cardOf, chainSubjectOf, type Finding, type Problem } from './finding'
 import { delayProblems, feedProblems, unfinishedWork } from './run-problems'
+import { withSeparateFaults } from './separate-faults'
 import { createRootFinder } from './symptoms'
 
 /** How long a trigger’s error is tolerated. RPC nodes occasionally drop a request, and the next poll retries it. */
@@ -26,9 +28,10 @@ export function findingsOf(facts: HealthFacts, nowMs: number, { heartbeatMs, del
   if (facts.status === 'running') {
     found.push(...(facts.checked ?? []), ...installationProblems(facts, nowMs), ...chainProblems(facts))
     found.push(...triggerProblems(facts, nowMs), ...feedProblems(facts, heartbeatMs, nowMs), ...delayProblems(facts, delays, nowMs))
-  }
-  const problems = found.sort((a, b) => CAUSE_NAMES.indexOf(a.cause) - CAUSE_NAMES.indexOf(b.cause))
-  const rootOf = createRootFinder(problems, facts.readChains ?? [])
+  } else found.push(...(facts.checked ?? []).filter(({ check }) => check === SAFE_WATCH_CHECK))
+  found.sort((a, b) => CAUSE_NAMES.indexOf(a.cause) - CAUSE_NAMES.indexOf(b.cause))
+  const problems = withSeparateFaults(found, facts)
+  const rootOf = createRootFinder(problems, facts)
   const findings = problems.map((problem) => {
     const [{ level, harm, remedy }, root] = [CAUSES[problem.cause], rootOf(problem)]
     const texts = { headline: problem.headline ?? problem.message, harm: problem.harm ?? harm, remedy: problem.remedy || remedy }

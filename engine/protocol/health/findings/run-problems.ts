@@ -9,7 +9,6 @@ import { formatCapped } from '../open-items'
 import { asSentence } from './as-sentence'
 import { deploymentSubjectOf, type Problem } from './finding'
 import { openItemProblems } from './open-item-problems'
-import { isAfterStreak } from './symptoms'
 
 /** The number of consecutive failed runs that raise an alert at once, unless the owner chooses another number. */
 export const MIN_FAILING = 5
@@ -92,10 +91,7 @@ export const feedProblems = (facts: HealthFacts, heartbeatMs: number | null, now
     alertMs: alertMsOfStreak(facts, feed.runs, feed.sinceMs + (heartbeatMs ?? NEVER) + OVERDUE_MS),
   }))
 
-/**
- * Describes overdue work. Delays share the subject of failed runs, because they say the same in several ways. A delay that began after
- * those runs has a subject of its own, so that their alert cannot silence it.
- */
+/** Describes overdue work. Delays have the subject of failed runs, until `withSeparateFaults` has told them apart. */
 export function* delayProblems(facts: HealthFacts, delays: readonly Delay[], nowMs: number): Iterable<Problem> {
   const { details, failures, retryingSinceMs = null } = facts
   const retried = delays.find(({ isRetry }) => isRetry)
@@ -116,12 +112,20 @@ export function* delayProblems(facts: HealthFacts, delays: readonly Delay[], now
       sinceMs,
       deadlineMs,
       runId: runId ?? details?.lastRun?.id,
-      subject: isAfterStreak(sinceMs, details?.failing?.failedMs) ? deploymentSubjectOf('delay') : '',
-      ...(cause === 'write_late' && { chain: targets[0]?.chain, feeds: targets.map(({ node }) => feedSubjectOf(node)) }),
+      subject: '',
+      ...(cause === 'write_late' && lateTargetsOf(facts, targets)),
       headline: cause === 'write_overdue' ? 'The feed is stale.' : undefined,
       detail: `The delay is ${formatMinutes(nowMs - sinceMs)}. ${explainDelay(facts, runId)}`.trim(),
       alertMs: cause === 'read_late' && failures && details?.alertAfter ? NEVER : undefined,
     }
+}
+
+function lateTargetsOf(facts: HealthFacts, targets: Delay['targets']): Pick<Problem, 'chain' | 'feeds' | 'recovery'> {
+  const chain = targets[0]?.chain
+  const name = facts.chains.find(({ id }) => id === chain)?.name ?? chain
+  // A write to another chain may still be overdue, under an alert of its own.
+  const recovery = facts.targets.some((one) => one.chain !== chain) ? `No write to ${name} is overdue any more.` : undefined
+  return { chain, feeds: targets.map(({ node }) => feedSubjectOf(node)), recovery }
 }
 
 function explainDelay({ details, queue }: HealthFacts, runId: string | undefined): string {

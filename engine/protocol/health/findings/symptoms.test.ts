@@ -7,7 +7,7 @@ const problem = (cause: string, more = {}) => ({ cause, subject: cause, message:
 const runs = (code: string, more = {}) => problem('runs_failing', { code, ...more })
 const onRead = (cause: string) => problem(cause, { chain: 'read' })
 const onOther = (cause: string, more = {}) => problem(cause, { chain: 'other', ...more })
-const rootsOf = (...problems) => problems.map(createRootFinder(problems, ['read']))
+const rootsOf = (...problems) => problems.map(createRootFinder(problems, { readChains: ['read'], lastRead: { atMs: 9 * MINUTE } }))
 
 test.each([
   ['a stopped engine and overdue runs', problem('engine_down'), problem('run_overdue')],
@@ -26,7 +26,7 @@ test.each([
   ['refused runs and a source that went later', runs('http_server'), problem('source_gone', at(60))],
   ['a failing feed and a source that went with it', problem('feeds_failing'), problem('source_gone')],
   ['an open item and the failed message that opened it', problem('open_items'), runs('effect_failed', at(11))],
-  ['failed runs and a delay that began right after them', runs('http_server', { failedMs: 20 * MINUTE }), problem('write_late', at(21))],
+  ['failed runs and a delay that began right after them', runs('http_server', { failedMs: 20 * MINUTE }), problem('read_late', at(21))],
 ])('%s share a card', (_, cause, symptom) => {
   expect(rootsOf(cause, symptom)).toEqual([cause, cause])
 })
@@ -54,10 +54,13 @@ test.each([
   [
     'failed runs and a delay that began two minutes after them',
     runs('http_server', { failedMs: 20 * MINUTE }),
-    problem('write_late', at(22)),
+    problem('read_late', at(22)),
   ],
   ['an old open item and new failures', problem('open_items'), runs('effect_failed', at(60))],
   ['an old cancelled transaction and a new delay', problem('transaction_cancelled'), problem('write_late', at(60))],
+  ['failed messages and a later delay', runs('effect_failed'), problem('write_late', at(60))],
+  ['a missing grant and a late feed', problem('safe_not_granted', { feeds: ['pay'] }), problem('write_late', { feeds: ['a'] })],
+  ['a chain and runs that read their sources without it', problem('chain_down', { chain: 'read', ...at(8) }), runs('http_server', at(60))],
   ['a chain that stalled long ago and new failures', onRead('read_chain_stalled'), runs('http_server', at(60))],
   ['a retried message and a run that got stuck later', problem('effect_retrying'), problem('run_stuck', at(60))],
 ])('%s have a card each', (_, first, second) => {

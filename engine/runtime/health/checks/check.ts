@@ -26,5 +26,7 @@ export interface Check {
   name: string
   /** Completes the sentence “… could not be checked.” */
   title: string
+  /** Whether it is also planned for the paused and closed deployments that are assessed. */
+  coversStopped?: true
   plan(deps: HealthDeps, running: readonly (DeploymentActivity & { chainIds: string[] })[], scope: CheckScope): Promise<Reading[]>
 }

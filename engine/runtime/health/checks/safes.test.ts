@@ -2,7 +2,8 @@ import { zeroAddress } from 'viem'
 import { expect, test } from 'vitest'
 import { testSafeAddress } from '../../../contracts/sample-addresses'
 import { chainSubjectOf } from '../../../protocol/health/findings/finding'
-import { excessProblemsOf, grantProblemsOf } from './safes'
+import { excessProblemsOf } from './safe-watch'
+import { grantProblemsOf } from './safes'
 
 const CHAIN = 'eip155:31337'
 const GRACE_MS = 600_000

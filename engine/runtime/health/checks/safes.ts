@@ -1,24 +1,24 @@
 import { isTestSafe } from '../../../contracts/sample-addresses'
 import { chainSubjectOf, type Problem } from '../../../protocol/health/findings/finding'
+import { feedSubjectOf } from '../../../protocol/health/findings/run-problems'
 import { TEST_SAFE_REMEDY } from '../../../protocol/settle/safe-batch/explain'
 import type { GrantFinding } from '../../../protocol/settle/safe-grant/facts'
 import { compareGrant } from '../../../protocol/settle/safe-grant/grant-findings'
 import { readGrantState, safeForwarderOf } from '../../runs/safe/read-safe'
-import { accountsOn, readExcesses } from '../../runs/safe/review-running'
+import { accountsOn } from '../../runs/safe/review-running'
 import type { Check, HealthDeps } from './check'
 import { type OnChain, planTargets } from './plan-targets'
 
-type Checked = Pick<OnChain, 'activity' | 'previous'> & { chain: Pick<OnChain['chain'], 'settings'> }
+/** What the problems of a Safe depend on, apart from its chain’s state. */
+export type Checked = Pick<OnChain, 'activity' | 'previous'> & { chain: Pick<OnChain['chain'], 'settings'> }
 
 const SETUP_GRACE_MS = 10 * 60_000
 const isSafe = ({ contract }: { contract: string }) => contract === 'safe'
 
 export const safeGrantsCheck: Check = { name: 'safe/grants', title: 'The Safe’s permissions', plan: planTargets(isSafe, checkGrants) }
-/** This check takes many more reads, so pages do not repeat it, and its failure cannot hide a revoked grant. */
-export const safeExcessCheck: Check = { name: 'safe/limits', title: 'The Safe’s approvals', plan: planTargets(isSafe, checkExcesses) }
 
 /** A version can only be granted once it is signed, so its alert waits for the Safe’s signers, unless runs already fail. */
-function graceOf({ activity, previous }: Checked, subject: string): Pick<Problem, 'alertMs'> {
+export function graceOf({ activity, previous }: Checked, subject: string): Pick<Problem, 'alertMs'> {
   const known = previous.find((one) => one.subject === subject)
   // A known problem keeps its time, or an upgrade would end its open alert.
   return activity.failures ? {} : { alertMs: known ? known.alertMs : activity.changedMs + SETUP_GRACE_MS }
@@ -37,13 +37,17 @@ function describeTestSafe({ key, blocks, message }: GrantFinding): Partial<Probl
 async function checkGrants(deps: HealthDeps, on: OnChain): Promise<Problem[]> {
   const found = (await accountsOn(deps, on.chain.settings.id, on.bundle.id)).map(async (account) => {
     const state = await readGrantState(on.chain, { account, isInUse: true, earlier: [] })
-    return compareGrant(account, safeForwarderOf(on.activity.id), state).map((difference) => ({ ...difference, safe: account.safe }))
+    return compareGrant(account, safeForwarderOf(on.activity.id), state).map((difference) => ({
+      ...difference,
+      safe: account.safe,
+      node: account.node,
+    }))
   })
   return grantProblemsOf(on, (await Promise.all(found)).flat())
 }
 
 /** Turns the differences between a version and what its Safes have granted into problems. */
-export function grantProblemsOf(on: Checked, differences: readonly (GrantFinding & { safe: string })[]): Problem[] {
+export function grantProblemsOf(on: Checked, differences: readonly (GrantFinding & { safe: string; node: string })[]): Problem[] {
   const { id: chain, name } = on.chain.settings
   const worst = differences.find(({ blocks }) => blocks) ?? differences[0]
   if (!worst) return []
@@ -59,37 +63,6 @@ export function grantProblemsOf(on: Checked, differences: readonly (GrantFinding
   const kept = worst.blocks ? on.previous.filter((one) => one.cause === 'safe_allowance_differs') : []
   // Without a file, there is nothing that the Safe’s signers could grant.
   const texts = isTest ? describeTestSafe(worst) : !worst.file && { remedy: worst.remedy }
-  return [{ ...problem, ...texts, ...(isAwaited && graceOf(on, subject)) }, ...kept]
-}
-
-/** The texts of what `phat deployments safe` finds, by the start of the finding’s key. An earlier committee is part of every handover. */
-const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy'>> = {
-  forwarder: { headline: 'This deployment’s forwarder is an owner or a module of the Safe.' },
-  module: { headline: 'A contract that this deployment calls is a module of the Safe.' },
-  approval: { headline: 'The Safe has a token approval that no allowance limits.', remedy: 'Have its signers set the approval to zero.' },
-  allowance: { headline: 'The Safe still allows a token that this version does not pay.' },
-  left: { headline: 'The Safe still grants a job that this version does not use.', remedy: 'Have its signers revoke that job.' },
-  decimals: { headline: 'A token has other decimals than the workflow sets.', harm: 'Every amount and the allowance are wrong.' },
-  'signers foreign': {
-    headline: 'An unknown committee can sign this deployment’s payments.',
-    harm: 'It can spend the allowance.',
-    remedy: 'After a restore or recovery, wait for the next run. Otherwise revoke the job.',
-  },
-}
-
-async function checkExcesses(deps: HealthDeps, on: OnChain): Promise<Problem[]> {
-  return excessProblemsOf(on, await readExcesses(deps, on.chain, on))
-}
-
-/** Turns what a version’s Safes permit beyond its needs into one problem for each kind. */
-export function excessProblemsOf(on: Checked, findings: Awaited<ReturnType<typeof readExcesses>>): Problem[] {
-  const { id: chain, name } = on.chain.settings
-  return Object.entries(EXCESSES).flatMap(([kind, texts]): Problem[] => {
-    const own = findings.filter(({ key }) => key.startsWith(kind))
-    if (!own[0]) return []
-    const [subject, message] = [chainSubjectOf(`safe ${kind}`, chain), `The permissions of a Safe on ${name} need a review.`]
-    const detail = [...new Set(own.map((one) => one.message))].join(' ')
-    const grace = on.activity.version > 1 && graceOf(on, subject)
-    return [{ cause: 'safe_too_wide', subject, chain, message, detail, remedy: own[0].remedy, ...texts, ...grace }]
-  })
+  const feeds = [...new Set(differences.map(({ node }) => feedSubjectOf(node)))]
+  return [{ ...problem, feeds, ...texts, ...(isAwaited && graceOf(on, subject)) }, ...kept]
 }

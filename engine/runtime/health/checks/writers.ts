@@ -33,7 +33,7 @@ const problemOn = ({ settings }: Chain, cause: Problem['cause'], headline: strin
 })
 
 async function checkGroup({ clock }: HealthDeps, { activity: { id }, bundle, terms, chain }: OnChain) {
-  const { group } = resolveFeedsOn(chain, bundle.content, terms, id)
+  const { group, nodes } = resolveFeedsOn(chain, bundle.content, terms, id)
   if (!group) return []
   const fresh = { maxAgeMs: 0, nowMs: clock.nowMs() }
   const [isFrozen, writer] = await Promise.all([readIsFrozen(chain, group), readMovableWriter(chain, group, fresh)])
@@ -46,7 +46,7 @@ async function checkGroup({ clock }: HealthDeps, { activity: { id }, bundle, ter
   )
   const frozen = problemOn(chain, 'group_frozen', `${short} is frozen.`, `${full} is frozen, so none of its feeds is updated.`)
   const isMoved = writer && !isAddressEqual(writer, forwarderAddress({ anchor, deployment: id }))
-  return [...(isMoved ? [moved] : []), ...(isFrozen ? [frozen] : [])]
+  return [...(isMoved ? [moved] : []), ...(isFrozen ? [frozen] : [])].map((one) => ({ ...one, feeds: nodes.map(feedSubjectOf) }))
 }
 
 async function checkFeeds({ clock }: HealthDeps, { activity: { id }, bundle, terms, chain, scope }: OnChain) {

@@ -5,7 +5,7 @@ import { catalogue } from '../../../protocol/delivery/workflows.fixture'
 import { payListGraph, payListSettings } from '../../../workflow/compile/safe-calls.fixture'
 import { addressOf, idOf, SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
 import { countSafeReads, MAX_SAFE_READS } from './read-safe'
-import { loadJobsOn, readExcesses, requireReadLimit, withoutComparedAllowances } from './review-running'
+import { excessesOf, loadJobsOn, readExcesses, requireReadLimit } from './review-running'
 
 const [PAID, DROPPED, ELSEWHERE] = [0x71, 0x72, 0x73].map(addressOf)
 const CHAIN = 'eip155:31337'
@@ -26,7 +26,7 @@ test('the review covers earlier versions on its chain', async () => {
 
 test('the review leaves out the allowances that the grant’s check compares', () => {
   const findings = [`allowance ${zeroAddress}`, `allowance ${PAID}`, `allowance ${DROPPED}`, `approval ${PAID}`].map((key) => ({ key }))
-  expect(withoutComparedAllowances({ account: { allowances: [{ asset: PAID }] }, findings })).toEqual(findings.slice(2))
+  expect(excessesOf({ account: { allowances: [{ asset: PAID }] }, findings }, true)).toEqual(findings.slice(2))
 })
 
 test('a deployment that needs too many reads fails the review', () => {
@@ -43,8 +43,8 @@ test.each([
   const emptyChain = { code, call: async () => null, tryCall: async () => ({ ok: true, data: '0x' }), balanceWei: async () => 0n }
   const chain = { ...emptyChain, settings: { id: CHAIN, local } }
   const version = { deployment: { id: idOf(1) }, version: { n: 3 }, terms: SIMULATED_TERMS }
-  const readAt = (nowMs) => readExcesses({ store, catalogue, clock: { nowMs: () => nowMs } }, chain, version)
-  expect(await readAt(0)).toMatchObject([{ code: 'safe_invalid' }])
+  const readAt = (nowMs) => readExcesses({ store, catalogue, clock: { nowMs: () => nowMs } }, chain, version, 'running')
+  expect(await readAt(0)).toMatchObject({ findings: [{ code: 'safe_invalid' }], isClear: false })
   code.mockClear()
   const [job] = await loadJobs()
   await readAt(later(countSafeReads(job) * 6_000))

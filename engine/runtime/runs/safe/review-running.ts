@@ -1,7 +1,9 @@
 import { type Hex, zeroAddress } from 'viem'
 import { Fault } from '../../../../bricks/kit'
+import { isTestSafe } from '../../../contracts/sample-addresses'
 import type { Chain } from '../../../interfaces'
 import { operatorsOf } from '../../../protocol/deploy/terms'
+import type { DeploymentStatus } from '../../../protocol/record/statuses'
 import type { GrantFinding } from '../../../protocol/settle/safe-grant/facts'
 import { listAccounts, listSafeJobs, type SafeJob, type StepAccount } from '../../../protocol/settle/safe-grant/jobs'
 import { type GrantReview, reviewGrants } from '../../../protocol/settle/safe-grant/review'
@@ -17,7 +19,7 @@ type ReviewDeps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'clock'>
 /** A review is cached for this long for each of its reads, so that a deployment of any size makes about ten requests a minute. */
 const AGE_PER_READ_MS = 6_000
 const accountsOf = createLruCachePerDeps<Promise<StepAccount[]>>(10_000)
-const cached = createTtlCache<GrantFinding[]>(10_000)
+const cached = createTtlCache<Excesses>(10_000)
 
 /** Lists the steps of a bundle that make calls from a Safe on a chain. */
 export async function accountsOn({ store, catalogue }: ReviewDeps, chain: string, bundleId: string): Promise<StepAccount[]> {
@@ -25,22 +27,39 @@ export async function accountsOn({ store, catalogue }: ReviewDeps, chain: string
   return (await accountsOf(store).once(bundleId, load)).filter((account) => account.chain === chain)
 }
 
-/**
- * Reviews the jobs of a running version and of its predecessors on one chain, as `phat deployments safe` does. The allowances of the coin
- * and of the version’s own tokens are left out, because `compareGrant` finds those with fewer reads. @throws if anything stays unread.
- */
-export async function readExcesses(deps: ReviewDeps, chain: Chain, { deployment: { id }, version, terms }: LoadedVersion) {
+/** What Safes permit beyond a deployment’s needs. `isClear` says that no job is in use, and that nothing is left of any. */
+export interface Excesses {
+  findings: GrantFinding[]
+  isClear: boolean
+}
+
+/** Reviews the jobs of a deployment’s versions on one chain, as `phat deployments safe` does. @throws if anything stays unread. */
+export async function readExcesses(
+  deps: ReviewDeps,
+  chain: Chain,
+  { deployment: { id }, version, terms }: LoadedVersion,
+  status: DeploymentStatus,
+): Promise<Excesses> {
   const { id: chainId, name: chainName, local } = chain.settings
-  const jobs = await loadJobsOn(deps, chainId, id, version.n)
+  const [isRunning, forwarder] = [status === 'running', safeForwarderOf(id)]
+  const all = await loadJobsOn(deps, chainId, id, version.n)
+  // A test Safe holds nothing of value, so a trial that has ended need not be cleaned up.
+  const isPaying = isRunning && all.some(({ isInUse }) => isInUse)
+  const jobs = all.filter(({ account }) => isPaying || !isTestSafe(chain.settings, account.safe))
   const reads = jobs.reduce((sum, job) => sum + countSafeReads(job), 0)
   requireReadLimit(reads)
   const nowMs = deps.clock.nowMs()
-  return cached(chain, `${id} ${version.n}`, { maxAgeMs: local ? 0 : reads * AGE_PER_READ_MS, nowMs }, async () => {
+  return cached(chain, `${id} ${version.n} ${status}`, { maxAgeMs: local ? 0 : reads * AGE_PER_READ_MS, nowMs }, async () => {
     const read = await Promise.all(
-      jobs.map(async (job) => ({ ...job, chainName, facts: await readJobFacts(deps, chain, job, { id, terms }) })),
+      jobs.map(async (job) => {
+        const facts = await readJobFacts(deps, chain, job, { id, terms })
+        // A paused deployment may keep its grant, but need not have one.
+        const isNeeded = isRunning || (status === 'paused' && facts.forwarder === forwarder)
+        return { ...job, isInUse: job.isInUse && isNeeded, chainName, facts }
+      }),
     )
-    const context = { forwarder: safeForwarderOf(id), isDraft: false, isSimulated: !operatorsOf(terms), nowMs }
-    return reviewGrants(read, context).flatMap(withoutComparedAllowances)
+    const reviews = reviewGrants(read, { forwarder, isDraft: false, isSimulated: !operatorsOf(terms), nowMs })
+    return { findings: reviews.flatMap((review) => excessesOf(review, isRunning)), isClear: reviews.length === 0 }
   })
 }
 
@@ -59,8 +78,14 @@ export function requireReadLimit(reads: number): void {
     })
 }
 
-/** Returns a review’s findings, apart from those about the allowances that `compareGrant` covers. */
-export function withoutComparedAllowances({ account, findings }: GrantReview): GrantFinding[] {
+/**
+ * Returns a review’s findings. While a deployment runs, `compareGrant` finds the allowances of the coin and of the version’s own tokens with
+ * fewer reads, so they are left out. In a pause, those that are too large get the key `wider`.
+ */
+export function excessesOf({ account, findings }: GrantReview, isRunning: boolean): GrantFinding[] {
   const compared = [zeroAddress, ...account.allowances.map(({ asset }) => asset)]
-  return findings.filter(({ key }) => !compared.some((asset) => key.startsWith(`allowance ${asset}`)))
+  return findings.flatMap((finding) => {
+    if (!compared.some((asset) => finding.key.startsWith(`allowance ${asset}`))) return finding
+    return !isRunning && finding.code === 'safe_too_wide' ? { ...finding, key: 'wider' } : []
+  })
 }

@@ -1,0 +1,77 @@
+import { groupBy } from '../../../protocol/agree/group-by'
+import type { Problem } from '../../../protocol/health/findings/finding'
+import { isWatching, nextClear, SAFE_WATCH_CHECK, type SafeWatch, safeWatchSubjectOf } from '../../../protocol/health/safe-watch'
+import { loadVersion } from '../../runs/load'
+import { type Excesses, readExcesses } from '../../runs/safe/review-running'
+import type { Check, HealthDeps } from './check'
+import { type Checked, graceOf } from './safes'
+
+/** Lists the deployments and chains whose Safes must be read. */
+export const listSafeWatches = async ({ store, clock }: Pick<HealthDeps, 'store' | 'clock'>): Promise<SafeWatch[]> =>
+  (await store.safeWatches()).filter((watch) => isWatching(watch, clock.nowMs()))
+
+/**
+ * Finds what Safes permit beyond a deployment’s needs, for as long as anything is left of its jobs. This takes many more reads than the
+ * check of the grants, so pages do not repeat it, and its failure cannot hide a revoked grant.
+ */
+export const safeExcessCheck: Check = {
+  name: SAFE_WATCH_CHECK,
+  title: 'The Safe’s approvals',
+  coversStopped: true,
+  async plan(deps, deployments) {
+    const watches = groupBy(await listSafeWatches(deps), ({ id }) => id)
+    return deployments.flatMap((activity) =>
+      (watches.get(activity.id) ?? []).map((watch) => ({
+        ids: [activity.id],
+        chain: watch.chain,
+        read: (previous) => checkExcesses(deps, watch, { activity, previous }),
+      })),
+    )
+  },
+}
+
+async function checkExcesses(deps: HealthDeps, watch: SafeWatch, { activity, previous }: Omit<Checked, 'chain'>) {
+  const chain = deps.chains.get(watch.chain)
+  // Removing a chain from the installation revokes nothing.
+  if (!chain) return previous
+  const { findings, isClear } = await readExcesses(deps, chain, await loadVersion(deps, activity.id, activity.version), activity.status)
+  // The watch ends only after its problems were stored as ended, or a crash could leave them on the page for good.
+  const hasEnded = isClear && !activity.checked?.some((one) => one.check === SAFE_WATCH_CHECK && one.chain === watch.chain)
+  const clear = nextClear(watch, hasEnded, deps.clock.nowMs())
+  if (clear || watch.clear) await deps.store.saveClearSafes(watch, clear)
+  return excessProblemsOf({ activity, chain, previous }, findings)
+}
+
+/** The texts of what `phat deployments safe` finds, by the start of the finding’s key. An earlier committee is part of every handover. */
+const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy'>> = {
+  forwarder: { headline: 'This deployment’s forwarder is an owner or a module of the Safe.' },
+  module: { headline: 'A contract that this deployment calls is a module of the Safe.' },
+  approval: { headline: 'The Safe has a token approval that no allowance limits.', remedy: 'Have its signers set the approval to zero.' },
+  allowance: { headline: 'The Safe still allows a token that this version does not pay.' },
+  wider: { headline: 'The Safe has granted a larger allowance than the workflow sets.' },
+  left: {
+    headline: 'The Safe still grants a job that this deployment no longer uses.',
+    harm: 'A dishonest quorum could still spend its allowance.',
+    remedy: 'Have its signers revoke that job.',
+  },
+  decimals: { headline: 'A token has other decimals than the workflow sets.', harm: 'Every amount and the allowance are wrong.' },
+  'signers foreign': {
+    headline: 'An unknown committee can sign this deployment’s payments.',
+    harm: 'It can spend the allowance.',
+    remedy: 'After a restore or recovery, wait for the next run. Otherwise revoke the job.',
+  },
+}
+
+/** Turns what a version’s Safes permit beyond its needs into one problem for each kind. */
+export function excessProblemsOf(on: Checked, findings: Excesses['findings']): Problem[] {
+  const { id: chain, name } = on.chain.settings
+  const mayAwaitSigners = on.activity.version > 1 || on.activity.status === 'closed'
+  return Object.entries(EXCESSES).flatMap(([kind, texts]): Problem[] => {
+    const own = findings.filter(({ key }) => key.startsWith(kind))
+    if (!own[0]) return []
+    const [subject, message] = [safeWatchSubjectOf(kind, chain), `The permissions of a Safe on ${name} need a review.`]
+    const detail = [...new Set(own.map((one) => one.message))].join(' ')
+    const grace = mayAwaitSigners && graceOf(on, subject)
+    return [{ cause: 'safe_too_wide', subject, chain, message, detail, remedy: own[0].remedy, ...texts, ...grace }]
+  })
+}
