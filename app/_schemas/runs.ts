@@ -173,7 +173,10 @@ export const runSchema = runSummarySchema.extend({
     .meta({ description: 'The run uses a secret, so you get only its outcome and what it sent to chains.' }),
   /** Signed reports that were not delivered when the run ended and can be sent again, and until when. */
   missing: z.object({ slots: z.array(z.int()), untilMs: timeMs }).nullable(),
-  sources: z.array(runSourceSchema).optional().meta({ description: 'What each source gave, if there are confirmed or redundant ones.' }),
+  sources: z
+    .array(runSourceSchema)
+    .optional()
+    .meta({ description: 'What each source gave. With `largeEvidence`, only if there are confirmed or redundant ones.' }),
   failedStep: z.string().optional().meta({ description: 'The id of the brick at which the run went wrong, if that is known.' }),
   triggerKey: z.string(),
   input: z.json(),

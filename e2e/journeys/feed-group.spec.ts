@@ -2,7 +2,6 @@ import { expect, type Locator } from '@playwright/test'
 import { createTestClient, type Hex, http, parseAbi, parseEther, publicActions, walletActions } from 'viem'
 import { findSeriousViolations } from '../accessibility'
 import { callApi } from '../api.fixture'
-import { openProof } from '../run-page'
 import { test } from './test.fixture'
 
 const CONTROLLER = `0x${'c1'.repeat(20)}` as const
@@ -71,6 +70,5 @@ test('a new user gets 20 feeds from one transaction in at most 8 actions, and th
 
   await page.goto(`/runs/${run.id}`)
   await expect(table.getByText('Written')).toHaveCount(20)
-  await openProof(page)
-  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+  await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
 })

@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { test } from './test.fixture'
@@ -67,7 +66,6 @@ test('an admin stops a deployment whose owner’s key is lost, and its stake is 
     await expect(page.getByRole('region', { name: 'Settings of Price oracle' })).toContainText('ETH/USD')
     expect(await findSeriousViolations(page)).toEqual([])
     await page.goto(`/runs/${(await ask(`deployments/${id}`)).lastRun.id}`)
-    await openProof(page)
     await expect(oracle).toBeVisible()
   })
 

@@ -2,7 +2,6 @@ import { expect } from '@playwright/test'
 import type { Graph } from '../../engine/workflow/graph/graph'
 import { callApi } from '../api.fixture'
 import { messagesAt } from '../receiver'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { test } from './test.fixture'
@@ -36,7 +35,6 @@ test('an owner adds a store, archives a run’s evidence, and turns archiving on
   const runs = async () => (await callApi(page.request, `runs?deployment=${deployment.slice(-66)}`)).runs
   await expect.poll(runs).toHaveLength(1)
   await page.goto(`/runs/${(await runs())[0].id}`)
-  await openProof(page)
 
   await main.getByRole('button', { name: 'Archive evidence', exact: true }).click({ timeout: 30_000 })
   await expect(dialog).toContainText('public and permanent')

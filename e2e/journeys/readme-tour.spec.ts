@@ -6,7 +6,6 @@ import { createPublicClient, http, parseAbi } from 'viem'
 import { ANCHOR_ADDRESS } from '../../engine/contracts/addresses.gen'
 import { readLabels } from '../doc-labels'
 import { PHAT } from '../instance'
-import { openProof } from '../run-page'
 import { installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
 import { brick, SAVED, searchWorkflows } from './editor.fixture'
 import { test } from './test.fixture'
@@ -95,11 +94,10 @@ test('the README’s tour works word for word, from a template to verified evide
     await page.waitForURL(/\/runs\/0x/)
     await expect(text('Settled')).toBeVisible()
     await expect(page.getByRole('heading', { name: /^[\d,.]+ written$/ })).toBeVisible()
-    await expect(page.locator('#proof > summary')).toContainText(label('Verified in this browser'))
-    await openProof(page)
+    await expect(page.getByRole('region', { name: 'Result' })).toContainText(label('Verified in this browser'))
     await expect(page.getByRole('heading', { name: label('Verified in this browser') })).toBeVisible()
     await expect(page.getByText('INVALID')).toHaveCount(0)
-    await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+    await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
   })
 
   await test.step('the chain says what the page says', async () => {

@@ -3,7 +3,6 @@ import { numberToHex, zeroAddress, zeroHash } from 'viem'
 import { graphSchema } from '../../engine/workflow/graph/graph'
 import { findSeriousViolations } from '../accessibility'
 import { deployThroughApi } from '../api.fixture'
-import { openProof } from '../run-page'
 import { brick, templateText } from './editor.fixture'
 import { field } from './guide.fixture'
 import { copyContract, deployAsNewOwner, openTemplate, requestsCard, rowsOf, test } from './requests.fixture'
@@ -44,7 +43,6 @@ test('Chainlink’s Functions consumer is created for a template’s router, lis
   expect(response / 1e8).toBeLessThan(10_000)
 
   await row.getByRole('link', { name: 'Run 1' }).click()
-  await openProof(page)
   await expect(page.getByText(`Response (uint256)${response}`)).toBeVisible()
   await expect(page.getByText('The recomputed reports match')).toBeVisible()
 })
@@ -68,7 +66,6 @@ test('Chainlink’s VRF consumer is listed in a template, moved to its coordinat
   const trigger = page.locator('section', { has: page.getByRole('heading', { name: 'Triggered by' }) })
   await expect(trigger.getByTitle(numberToHex(id, { size: 32 }))).toBeVisible()
   await expect(trigger).toContainText('Demo beacon, simulated')
-  await openProof(page)
   await expect(page.getByText('The recomputed reports match')).toBeVisible()
 })
 

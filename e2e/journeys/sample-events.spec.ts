@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { openProof } from '../run-page'
 import { deployOnToken } from './sample-events.fixture'
 import { test } from './test.fixture'
 
@@ -27,8 +26,7 @@ test('a button has the sample token emit an event, whose run shows what triggere
   await row.getByRole('link').click()
   const trigger = page.locator('section', { has: page.getByRole('heading', { name: 'Triggered by' }) })
   await expect(trigger).toContainText(`${to}value0.125`, { ignoreCase: true })
-  await openProof(page)
-  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+  await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
   await expect(page.getByText('The recomputed reports match')).toBeVisible()
   await expect(page.getByText(/INVALID|no value|Not agreed yet/)).toHaveCount(0)
   await trigger.getByRole('button', { name: /^0x/ }).click()

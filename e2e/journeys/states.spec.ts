@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { expect, type Page, type Route } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { settleDemoRun } from '../api.fixture'
-import { openProof } from '../run-page'
+import { unfold } from '../run-page'
 import { searchWorkflows } from './editor.fixture'
 import { test } from './test.fixture'
 
@@ -100,7 +100,7 @@ for (const { path, api, empty, says, offers } of lists)
 
 test('a run is checked by the browser, and one altered byte of a reply shows', async ({ page }) => {
   const { id, reply, evidence } = await settledRun(page)
-  const panel = page.locator('section').filter({ has: page.getByRole('heading', { name: 'Verified in this browser' }) })
+  const panel = page.getByRole('region', { name: 'Proof' })
   const serve = async (shownReply: string, shownEvidence: string) => {
     await page.unrouteAll()
     await page.route(apiOf(`runs/${id}`), (route) => route.fulfill({ contentType: 'application/json', body: shownReply }))
@@ -108,13 +108,12 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
       route.fulfill({ contentType: 'application/json', body: shownEvidence }),
     )
     await page.goto(`/runs/${id}`)
-    await openProof(page)
   }
 
   await test.step('as it is, all is valid', async () => {
     await serve(reply, evidence)
     await expect(panel.getByText('The bundle matches its id')).toBeVisible()
-    await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+    await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
     await expect(page.getByText('INVALID')).toHaveCount(0)
     expect(await findSeriousViolations(page)).toEqual([])
   })
@@ -143,6 +142,8 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
 
   await test.step('a signature in the run', async () => {
     await serve(alterAfter(reply, /"attestations":\[\{[^}]*?"signature":"0x/), evidence)
+    await expect(page.getByRole('rowheader', { name: /INVALID/ })).toBeVisible()
+    await unfold(page, 'Signatures')
     await expect(page.getByRole('cell', { name: /INVALID/ }).first()).toBeVisible()
   })
 
@@ -159,7 +160,7 @@ test('a run under way says when its stream is lost and goes on when it is back',
   await page.route(apiOf(`runs/${id}`), (route) => route.fulfill({ json: begun }))
   await page.route(new RegExp(`/api/v1/runs/${id}/events`), (route) => route.abort())
   await page.goto(`/runs/${id}`)
-  await openProof(page)
+  await unfold(page, 'Event log')
   await expect(page.getByText('Reconnecting', { exact: true })).toBeVisible()
   await expect(page.getByText('The live connection was lost. Reconnecting…')).toBeVisible()
   await page.unroute(new RegExp(`/api/v1/runs/${id}/events`))

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Browser, expect as baseExpect, type Page } from '@playwright/test'
 import { recordCspViolations } from '../policy-violations'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 
 const expect = baseExpect.configure({ timeout: 60_000 })
@@ -128,8 +127,7 @@ export async function checkLiveRun(page: Page, url: string, home: string): Promi
   } finally {
     process.kill(engine, 'SIGCONT')
   }
-  await openProof(page)
-  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+  await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
   await expect(page.getByText('Settled').first()).toBeVisible()
   expect(events).toBeGreaterThan(3)
 }

@@ -9,7 +9,6 @@ import type { Graph } from '@/engine/core'
 import { findSeriousViolations } from '../accessibility'
 import { test } from '../csp-test.fixture'
 import { type Instance, startInstance } from '../instance'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 
@@ -113,7 +112,7 @@ async function deployTo(page: Page, chains: readonly Chain[]): Promise<void> {
   await sheet.getByRole('checkbox', { name: 'Deploy with demo data anyway' }).check()
   for (const { name } of chains) {
     await expect(sign).toHaveAccessibleDescription(/^Enter a controller on/)
-    await sheet.getByRole('checkbox', { name: `No controller on ${name}` }).check()
+    await sheet.getByRole('checkbox', { name: `I accept that there is no controller on ${name}` }).check()
   }
   await sign.click()
   await sheet.getByRole('link', { name: 'Open the deployment' }).click()
@@ -127,7 +126,6 @@ async function runNow(page: Page): Promise<void> {
     .first()
     .click()
   await page.waitForURL(/\/runs\/0x/)
-  await openProof(page)
 }
 
 const stateOn = (page: Page, { name }: Chain) => page.getByRole('paragraph').filter({ has: page.getByText(name, { exact: true }) })

@@ -10,7 +10,6 @@ import { type Installed, installProduct } from '../install'
 import { startInstance } from '../instance'
 import { expectNewProjectToWork } from '../new-project.fixture'
 import { checkApi, checkPages, TOKEN, visit } from '../proxy/checks.fixture'
-import { openProof } from '../run-page'
 import { createProject, WRONG_WIRE_ERROR } from '../typescript-project.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -25,8 +24,7 @@ async function expectRunToSettle(browser: Browser, { phat }: Installed, more?: (
     const page = await browser.newPage({ baseURL: instance.url })
     const { runId } = await settleDemoRun(page.request)
     await page.goto(`/runs/${runId}`)
-    await openProof(page)
-    await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+    await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
     const file = test.info().outputPath('evidence.json')
     await writeFile(file, JSON.stringify(await callApi(page.request, `runs/${runId}/evidence`)))
     const { stdout } = await promisify(execFile)(process.execPath, [phat, 'verify', file])

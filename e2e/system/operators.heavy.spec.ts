@@ -10,7 +10,6 @@ import { findSeriousViolations } from '../accessibility'
 import { callApi } from '../api.fixture'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { recoverDeployments } from './recovery.fixture'
 
@@ -75,14 +74,13 @@ async function runAndVerify(page: Page, number: number): Promise<void> {
     .click()
   await page.waitForURL(/\/runs\/0x/)
   await expect(page.getByText('Settled', { exact: true }).first()).toBeVisible()
-  await openProof(page)
   await expect(page.getByText('What this does not prove')).toBeVisible()
   await expect(page.getByText('INVALID')).toHaveCount(0)
 }
 
 /** Checks that the run’s committee consists of exactly these operators, each with a link to its page. */
 async function expectCommittee(page: Page, members: readonly TestNode[]): Promise<void> {
-  const links = page.getByRole('table', { name: 'Committee' }).getByRole('link')
+  const links = page.getByRole('table', { name: 'Operators' }).getByRole('link')
   await expect(links).toHaveCount(members.length)
   for (const { name, address } of members) await expect(links.filter({ hasText: name })).toHaveAttribute('href', `/operators/${address}`)
 }
@@ -206,7 +204,7 @@ test('a feed changes over to four operators, replaces one from the pool and outl
   })
 
   await test.step('an operator’s page shows uptime and agreement', async () => {
-    await page.getByRole('table', { name: 'Committee' }).getByRole('link', { name: 'Alpine' }).click()
+    await page.getByRole('table', { name: 'Operators' }).getByRole('link', { name: 'Alpine' }).click()
     const card = (title: string) => page.locator('section').filter({ has: page.getByRole('heading', { name: new RegExp(`^${title}`) }) })
     await expect(card('Uptime')).toContainText(/(Today|Last 2\sdays)\s*[\d.]+\s%/)
     await expect(card('Agreement')).toContainText(/Runs requested\s*2\s*Responded\s*[12]\s*Agreed\s*[12]/)

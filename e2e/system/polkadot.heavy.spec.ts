@@ -10,7 +10,6 @@ import { type Instance, PHAT, startInstance } from '../instance'
 import { startGuide } from '../journeys/editor.fixture'
 import { answer, field } from '../journeys/guide.fixture'
 import { startReceiver } from '../receiver'
-import { openProof } from '../run-page'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 
@@ -54,8 +53,7 @@ async function deployAndSettle(page: Page): Promise<string> {
 /** Opens a run, and has both the browser and `phat verify` check it. Returns the agreed amount and the answer of its EVM feed. */
 async function verifyRun(page: Page, id: string): Promise<{ agreed: string; evmAnswer: bigint }> {
   await page.goto(`${instance.url}/runs/${id}`)
-  await openProof(page)
-  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+  await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
   await expect(page.getByText(/more checks passed/)).toBeVisible()
   await expect(page.getByText('INVALID')).toHaveCount(0)
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: /^Evidence/ }).click()])

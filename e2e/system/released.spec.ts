@@ -3,7 +3,6 @@ import type { Evidence } from '@/engine/core'
 import { test } from '../csp-test.fixture'
 import { type Expected, startReleased } from '../released/installation.fixture'
 import { readReleased, releases } from '../released/releases.fixture'
-import { openProof } from '../run-page'
 
 // e2e/released/installations.system.test.ts checks the releases through the API. The pages get the data that has had the most migrations.
 test('the pages list the deployments of the first release, and verify one of its runs', async ({ page }) => {
@@ -15,7 +14,6 @@ test('the pages list the deployments of the first release, and verify one of its
     for (const { name } of readReleased<Expected>(folder, 'expected.json').deployments)
       await expect(page.getByRole('link', { name })).toBeVisible()
     await page.goto(`${installation.url}/runs/${readReleased<Evidence>(folder, 'evidence.json').run.id}`)
-    await openProof(page)
     await expect(page.getByRole('heading', { name: 'Verified in this browser' })).toBeVisible()
   } finally {
     await installation.stop()

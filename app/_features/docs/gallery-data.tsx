@@ -85,7 +85,7 @@ export function GalleryData() {
         <Card
           title="Committee"
           hint="5 of 7 must agree, 2 may fail"
-          end={<ToneText tone="ok">6 signatures verified in this browser</ToneText>}
+          end={<ToneText tone="ok">6 valid signatures</ToneText>}
           flush
         >
           <Table

@@ -69,7 +69,11 @@ export function FeedTable({ rows, selection }: Props) {
         </span>
         <span className="flex items-center gap-2 text-2xs text-ink-3">
           <Address row={row} />
-          <Age row={row} />
+          {row.value?.updatedAtMs !== undefined && (
+            <span>
+              {texts.age} <Age row={row} />
+            </span>
+          )}
         </span>
         <span className="justify-self-end">
           <State row={row} />

@@ -21,17 +21,17 @@ const due = settled.slice(0, 1)
 const textOf = (html: string) => html.replace(/<[^>]+>/g, '')
 const SIMULATED = /simulated|stake|drawn|epoch|Frankfurt|23,000/i
 
-test('a run of operators names and links them in the committee, the chart and the events', () => {
+test('a run of operators names and links them in the committee, the picture and the events', () => {
   const html = render(run, settled)
   for (const text of [
     '5 of 7 must agree, 2 may fail; operators named by the owner',
-    'Each operator’s value',
+    '6 of 7 responded',
     'Observation from Ada',
     'Operators asked',
   ])
     expect(textOf(html)).toContain(text)
   expect(html).toContain('Fay, outlier, excluded')
-  expect(html).toContain('Gus no response"')
+  expect(textOf(html)).toContain('Gusno response')
   const link = `<a [^>]*href="/operators/${sampleAddress(0)}"[^>]*>Ada</a>`
   for (const place of ['Observation from ', '<span class="truncate">', '<td[^>]*><span[^>]*><span[^>]*></span>'])
     expect(html).toMatch(new RegExp(place + link))
@@ -81,9 +81,9 @@ test('a run that waits while it is due says why', () => {
 test('a run that is refused before it has a committee says why, and offers the editor but no evidence', () => {
   const data = { end: 'refused', reason: 'Cleo and Dev did not sign.', code: 'set_unvouched', remedy: 'Ask those operators.' } as const
   const html = render({ ...run, status: 'refused' }, [...due, { seq: 2, runId: hash, at: 0, type: 'run.ended', data }])
-  for (const text of [data.reason, data.code, data.remedy, 'No operator ran', runTexts.noCommittee, runTexts.toEditor])
+  for (const text of [data.reason, data.code, data.remedy, runTexts.toEditor])
     expect(html).toContain(text)
-  for (const text of ['evidence.json', runTexts.verified.title, operatorTexts.pending]) expect(html).not.toContain(text)
+  for (const text of ['evidence.json', runTexts.verified.label, operatorTexts.pending]) expect(html).not.toContain(text)
   expect(html).not.toMatch(SIMULATED)
 })
 

@@ -2,12 +2,8 @@
 export const operatorTexts = {
   column: 'Operator',
   hint: (quorum: string) => `${quorum}; operators named by the owner`,
-  values: 'Each operator’s value',
-  heard: (heard: number, n: number) => `${heard} of ${n} operators responded.`,
   pending: 'The operators are asked once they are registered on chain.',
-  unasked: 'No operator ran',
   silent: 'no response',
-  rejections: 'Refusals',
   effectsHint: 'sent by this installation after the operators have signed',
   installation: 'this installation',
   footer:

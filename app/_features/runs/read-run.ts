@@ -27,6 +27,7 @@ const bundleParts = z.object({
         part: z.enum(['trigger', 'head', 'frontier', 'tail']),
         kind: z.string(),
         config: z.record(z.string(), z.json()),
+        inputs: z.record(z.string(), z.object({ node: z.string() })).optional(),
       }),
     ),
   }),
@@ -48,6 +49,12 @@ export function readBundleParts(text: string): BundleParts | undefined {
     return undefined
   }
 }
+
+/** Whether a workflow only sends messages or uploads. */
+export const writesToNoChain = (bundle: BundleParts | undefined): boolean => bundle?.settlements.length === 0
+
+/** Whether a run’s observations and signatures are neither pruned nor withheld from this viewer. */
+export const hasDetails = ({ clearedMs, withheld }: Run): boolean => clearedMs === null && !withheld
 
 const operatorTerms = z.object({ act: z.object({ terms: z.object({ committee: z.object({ operators: z.array(z.unknown()) }) }) }) })
 

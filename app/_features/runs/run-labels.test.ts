@@ -5,7 +5,7 @@ import { faultsOf, labelOfRun, labelOfStage, mainBrick, memberMarkers, memberSta
 
 const stageWords = (events: readonly RunEvent[]) => {
   const view = foldRun(events)
-  return view.stages.map((stage) => labelOfStage(stage, view))
+  return (['observe', 'agree', 'attest', 'settle', 'final'] as const).map((id) => labelOfStage(id, view))
 }
 
 describe('a run in words', () => {
@@ -29,22 +29,21 @@ describe('a run in words', () => {
   })
   it('says what each stage came to', () => {
     expect(stageWords(sampleRuns.settled)).toEqual([
-      'cron',
       '6 of 7 responded',
-      '5 within 0.0014\u00a0%',
-      '5 of 5, then 1 more',
+      '5 of 7 within 0.0014\u00a0%',
+      '6 signed, 5 needed',
       'block 34,118,207',
-      'done',
+      '1 of 1 final',
     ])
   })
   it('does not say that the workers agree on one worker’s value', () => {
     const events = sampleRuns.settled.map((event) =>
       event.type === 'agreement.reached' ? { ...event, data: { ...event.data, judgements: {}, unverified: ['median'] } } : event,
     )
-    expect(stageWords(events)[2]).toBe('6 answered')
+    expect(stageWords(events)[1]).toBe('6 of 7 answered')
   })
   it('says what was missing where a run stopped, and that the rest was not needed', () => {
-    expect(stageWords(sampleRuns.refused).slice(2)).toEqual(['4 agree, 5 needed', 'not needed', 'not needed', 'not needed'])
+    expect(stageWords(sampleRuns.refused).slice(1)).toEqual(['4 agree, 5 needed', 'not needed', 'not needed', 'not needed'])
   })
 })
 

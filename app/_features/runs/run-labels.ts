@@ -1,10 +1,10 @@
 import type { WorkerMark, WorkerState } from '@/app/_graph/marks/workers'
 import type { Tone } from '@/app/_ui/display/badge'
-import { formatClock, formatCount } from '@/app/_ui/format'
+import { formatCount } from '@/app/_ui/format'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { type GraphNode, type MemberView, type RunView, rewordFault, type StageId, type StageView } from '@/engine/core'
+import { type GraphNode, type MemberView, type RunView, rewordFault, type StageId } from '@/engine/core'
 import { endedByUpload } from './cards/held-reports'
-import { formatFixedPercent } from './figures'
+import { formatFixedPercent, type Ports } from './figures'
 import { labelOfStatus, statusLabels } from './status-labels'
 import { runTexts } from './texts'
 
@@ -52,33 +52,33 @@ const RUNNING_LABELS: Record<Exclude<StageId, 'settle' | 'final'>, StatusLabel> 
 }
 
 /** Returns a short label for the result of one stage. */
-export function labelOfStage(stage: StageView, view: RunView, confirmations?: { have: number; need: number }): string {
-  if (stage.state === 'waiting' || stage.state === 'spared') return runTexts.stageState[stage.state]
-  switch (stage.id) {
-    case 'trigger':
-      return view.due?.triggerKey.split(/[:/]/)[0]?.replace(/^act$/, runTexts.manualTrigger) ?? runTexts.stageState[stage.state]
-    case 'observe': {
-      const heard = view.members.filter(hasObservation).length
-      return view.committee ? `${heard} of ${view.committee.n} responded` : runTexts.stageState[stage.state]
-    }
+export function labelOfStage(id: Exclude<StageId, 'trigger'>, view: RunView): string {
+  const state = view.stages.find((stage) => stage.id === id)?.state ?? 'waiting'
+  const stateText = runTexts.stageState[state]
+  if (state === 'waiting' || state === 'spared') return stateText
+  switch (id) {
+    case 'observe':
+      return view.committee ? `${countResponses(view)} of ${view.committee.n} responded` : stateText
     case 'agree':
-      return agreeStageLabel(view) ?? runTexts.stageState[stage.state]
+      return agreeStageLabel(view) ?? stateText
     case 'attest':
-      return attestStageLabel(view) ?? runTexts.stageState[stage.state]
+      return attestStageLabel(view) ?? stateText
     case 'settle':
       if (endedByUpload(view)) return runTexts.settlement.stage.uploadFailed
-      if (stage.state === 'running' && hasUnsentReports(view)) return runTexts.settlement.stage.unsent
-      return settleStageLabel(view) ?? runTexts.stageState[stage.state]
+      if (state === 'running' && hasUnsentReports(view)) return runTexts.settlement.stage.unsent
+      return settleStageLabel(view) ?? stateText
     case 'final':
-      if (view.settlements.length > 1)
-        return runTexts.settlement.finalOf(view.settlements.filter(({ state }) => state === 'final').length, view.settlements.length)
-      return confirmations
-        ? `${confirmations.have} of ${confirmations.need} ${confirmations.need === 1 ? 'block' : 'blocks'}`
-        : runTexts.stageState[stage.state]
+      return runTexts.settlement.finalOf(view.settlements.filter(({ state }) => state === 'final').length, view.settlements.length)
   }
 }
 
-const hasObservation = ({ sight }: RunView['members'][number]): boolean => 'observation' in sight && sight.observation !== undefined
+/** Counts the members whose observation has arrived. */
+export const countResponses = ({ members }: RunView): number =>
+  members.filter(({ sight }) => 'observation' in sight && sight.observation !== undefined).length
+
+/** Returns what a member observed for an agree brick. */
+export const observedValues = ({ sight }: MemberView, brick: string | undefined): Ports | undefined =>
+  brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
 
 function agreeStageLabel({ members, agreement, refusal }: RunView): string | undefined {
   if (refusal) return `${refusal.got} agree, ${refusal.need} needed`
@@ -87,19 +87,13 @@ function agreeStageLabel({ members, agreement, refusal }: RunView): string | und
   const deviations = inliers.flatMap(({ sight }) => (sight.state === 'in' ? Object.values(sight.off) : [])).filter((off) => off !== null)
   const maxDeviation = deviations.map((off) => off.replace('-', '')).sort((a, b) => Number(b) - Number(a))[0]
   return maxDeviation === undefined
-    ? `${inliers.length} ${agreement.unverified ? 'answered' : 'agree'}`
-    : `${inliers.length} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
+    ? `${inliers.length} of ${members.length} ${agreement.unverified ? 'answered' : 'agree'}`
+    : `${inliers.length} of ${members.length} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
 }
 
-function attestStageLabel({ members, committee, settlements }: RunView): string | undefined {
-  if (!committee) return undefined
-  const firstSent = Math.min(...settlements.map(({ signedMs }) => signedMs ?? Number.POSITIVE_INFINITY))
+function attestStageLabel({ members, committee }: RunView): string | undefined {
   const signers = members.filter(({ attestations }) => attestations.length > 0)
-  const signedAfterSend = signers.filter(({ attestations }) => attestations.every(({ atMs }) => atMs > firstSent)).length
-  const signedBeforeSend = signers.length - signedAfterSend
-  const counted =
-    signedBeforeSend > committee.q ? `${signedBeforeSend} signed, ${committee.q} needed` : `${signedBeforeSend} of ${committee.q}`
-  return signedAfterSend > 0 ? `${counted}, then ${signedAfterSend} more` : counted
+  return committee && `${signers.length} signed, ${committee.q} needed`
 }
 
 function settleStageLabel({ settlements, failedDeliveries }: RunView): string | undefined {
@@ -115,12 +109,6 @@ function settleStageLabel({ settlements, failedDeliveries }: RunView): string | 
   }
   if ('inclusion' in first && first.inclusion) return `block ${formatCount(first.inclusion.block)}`
   return runTexts.settlement.states[first.state].toLowerCase()
-}
-
-/** Returns the time at which a stage ended, or else began. */
-export function formatStageTime(stage: StageView): string | undefined {
-  if (stage.state === 'done' || stage.state === 'failed') return formatClock(stage.endedMs, 'ms')
-  return stage.state === 'running' ? formatClock(stage.startedMs, 'ms') : undefined
 }
 
 /** Returns the fault codes of a member that responded without any value. Undefined if it observed a value or did not respond. */

@@ -3,6 +3,7 @@ import type { Run } from '@/app/_schemas'
 import { TooltipProvider } from '@/app/_ui/overlays/tooltip'
 import { foldRun } from '@/engine/core'
 import { sampleRuns } from '@/engine/protocol/record/sample-run.fixture'
+import type { RunChecks } from './evidence/member-checks'
 import type { Verified } from './evidence/use-verified'
 import { RunBody } from './run-page'
 
@@ -49,6 +50,7 @@ export const render = (
   run: Run,
   events = sampleRuns.settled.filter(({ type }) => /^settlement|run.ended/.test(type)),
   verified: Verified = { state: 'later' },
+  checks?: RunChecks,
 ) =>
   renderToStaticMarkup(
     <TooltipProvider>
@@ -62,7 +64,7 @@ export const render = (
         chains={[]}
         substrateChains={[]}
         verified={verified}
-        checks={undefined}
+        checks={checks}
       />
     </TooltipProvider>,
   )

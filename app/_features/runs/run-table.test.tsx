@@ -30,7 +30,7 @@ it('has one column on a phone, with the deployment, state, reason and value', as
   const table = await mountHook(() => RunTable({ showDeployment: true, runs }))
   const html = renderToStaticMarkup(table.current)
   expect(html.match(/<td/g)).toHaveLength(1)
-  expect(html).toMatch(/Feed.*Settled.*The heartbeat was due.*3,441\.31/)
+  expect(html).toMatch(/Run 1.*Feed.*Settled.*The heartbeat was due.*Value.*3,441\.31/)
 })
 
 it('folds consecutive runs that had nothing to write into the newest of each deployment, and no other run', () => {

@@ -56,7 +56,7 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
     cell: (run) => (
       <div className="flex flex-col gap-1 py-1.5">
         <div className="flex items-center gap-2">
-          <RunLink run={run} />
+          <RunLink run={run} isLabelled />
           {showDeployment && <DeploymentLink run={run} />}
           <span className="ml-auto flex items-center gap-1">
             <State run={run} />
@@ -68,7 +68,11 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
         <div className="flex items-center gap-2 text-2xs">
           <TimeAgo atMs={run.dueMs} className="figures mr-auto shrink-0 text-ink-3" />
           {run.usesDemoData && <DemoDataBadge />}
-          <span className="figures wrap-anywhere">{amountOf(run)}</span>
+          {amounts.has(run.id) && (
+            <span className="wrap-anywhere text-right">
+              <span className="text-ink-3">{texts.value}</span> <span className="figures">{amountOf(run)}</span>
+            </span>
+          )}
         </div>
       </div>
     ),
@@ -136,12 +140,12 @@ function useFoldedRuns(runs: readonly RunSummary[], isFiltered: boolean) {
   return { rows: runs.filter((run) => !hidden.has(run)), toggleOf }
 }
 
-const RunLink = ({ run }: Row) => (
+const RunLink = ({ run, isLabelled = false }: Row & { isLabelled?: boolean }) => (
   <HoverPrefetchLink
     href={`/runs/${run.id}`}
-    className="figures rounded-1 font-medium hover:text-accent hover:underline max-sm:min-w-6 max-sm:shrink-0 max-sm:py-1 max-sm:text-accent"
+    className="figures rounded-1 font-medium hover:text-accent hover:underline max-sm:shrink-0 max-sm:py-1 max-sm:font-sans max-sm:text-accent"
   >
-    {formatCount(run.number)}
+    {isLabelled ? runTexts.run(formatCount(run.number)) : formatCount(run.number)}
   </HoverPrefetchLink>
 )
 

@@ -11,7 +11,7 @@ export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'queu
   const { waits, waitsForUpload } = runTexts.settlement
   const title = status === 'due' ? runTexts.notStarted : awaitsUpload(run) ? waitsForUpload : waits
   return (
-    <section role="status" className="flex gap-3 rounded-3 border border-line bg-panel px-4 py-3 max-md:-order-2">
+    <section role="status" className="flex gap-3 rounded-3 border border-line bg-panel px-4 py-3">
       <Hourglass size={16} aria-hidden="true" className="mt-px shrink-0 text-warn" />
       <p className="min-w-0 flex-1 break-words text-sm">
         <span className="font-strong text-warn">{title}</span> {reason}

@@ -4,10 +4,10 @@ import { loadRunDigest, type SourceResult, sourceResultsOf, sourceStepsOf, sourc
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 
-async function loadResults(db: Database, run: string, content: BundleContent): Promise<SourceResult[]> {
+async function loadResults(db: Database, run: string, content: BundleContent, withPlain = false): Promise<SourceResult[]> {
   const steps = sourceStepsOf(content, catalogue)
   const isRelevant = steps.some(({ isRedundant, listed, readers }) => isRedundant || listed.length + readers.length > 0)
-  return isRelevant ? sourceResultsOf(content, steps, await loadRunDigest(db, run, steps)) : []
+  return isRelevant || (withPlain && steps.length > 0) ? sourceResultsOf(content, steps, await loadRunDigest(db, run, steps)) : []
 }
 
 const present = (results: readonly SourceResult[]): RunSource[] | undefined =>
@@ -15,8 +15,9 @@ const present = (results: readonly SourceResult[]): RunSource[] | undefined =>
     ? undefined
     : results.map(({ source: { step, entry, name }, isBlocked: _, ...result }) => ({ node: step.node, entry: entry?.id, name, ...result }))
 
-/** Returns what each source gave in a run, if the workflow has confirmed or redundant sources. */
-export const findRunSources = async (db: Database, run: string, content: BundleContent) => present(await loadResults(db, run, content))
+/** Returns what each source gave in a run. Large replies are slow to read, so they are read only for confirmed or redundant sources. */
+export const findRunSources = async (db: Database, run: string, content: BundleContent, { isLarge }: { isLarge: boolean }) =>
+  present(await loadResults(db, run, content, !isLarge))
 
 /** Returns the sources because of which a run failed. */
 export const findBlamedSources = async (db: Database, run: string, content: BundleContent) =>

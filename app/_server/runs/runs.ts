@@ -140,6 +140,7 @@ export async function readRun(
     const write = content.plan.steps.find(({ id, after }) => after !== undefined && (id === row.step || after === row.step))?.after
     return { ...toRunEffect(row), ...(write !== undefined && { write }) }
   })
+  const largeEvidence = await hasLargeEvidence(db, id)
   const brickNames = await findBrickNames(db, run.deploymentId, run.version)
   const failedStep = isFailureStatus(summary.status)
     ? (rejected ?? failedStepOf(content, { reason: run.reason, slots, effects }))
@@ -148,7 +149,7 @@ export async function readRun(
     ...summary,
     ...(await findResult(db, id, signed)),
     failedStep,
-    sources: await findRunSources(db, id, content),
+    sources: await findRunSources(db, id, content, { isLarge: largeEvidence }),
     ...(sighting?.protocol && { offChain: undefined }),
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
     ...((await findDemoRuns(db, [run])).has(id) && { usesDemoData: true }),
@@ -163,7 +164,7 @@ export async function readRun(
     deadlineMs: run.deadlineMs === null ? null : Number(run.deadlineMs),
     pinned: run.pinned,
     clearedMs: run.clearedMs === null ? null : Number(run.clearedMs),
-    largeEvidence: await hasLargeEvidence(db, id),
+    largeEvidence,
     bundleId: version.bundleCid,
     bundle: version.bundle.text,
     signed: z.json().parse(version.signedAct),

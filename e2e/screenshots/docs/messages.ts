@@ -1,4 +1,3 @@
-import { openProof } from '../../run-page'
 import { cardOf, deployWithThrowawayKey } from '../deployment-steps'
 import { draftSentence, type Example } from '../reader'
 
@@ -33,7 +32,6 @@ export const follow: Example = async (reader) => {
 
   await (await serve('Waiting for messages')).printed('ETH/USD is')
   await status('Sent').waitFor()
-  await openProof(page)
   await save('public/docs/messages-sent.png', messages)
 
   await page.goto(deployment)

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 import { deployOnToken } from '../../journeys/sample-events.fixture'
-import { openProof } from '../../run-page'
 import { expect, open } from '../shared-steps'
 import type { State } from '../state'
 
@@ -44,8 +43,7 @@ export const chainTriggerStates: readonly State[] = [
     name: 'run-chain-event',
     steps: async ({ page }) => {
       await (await emitTransfer(page)).getByRole('link').click()
-      await openProof(page)
-      await expect(page.getByText(/signatures verified in this browser/)).toBeAttached()
+      await expect(page.getByText(/\d+ valid signatures/)).toBeAttached()
     },
   },
 ]

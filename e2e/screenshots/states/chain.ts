@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { openProof } from '../../run-page'
 import { expect, open, openChanged, withReply } from '../shared-steps'
 import type { State } from '../state'
 
@@ -138,7 +137,6 @@ export const chainStates: readonly State[] = [
         const reason = 'Base cannot be reached at node.example.invalid: it timed out.'
         return { ...reply, status: 'settling', endedMs: null, reason, events }
       })
-      await openProof(page)
       await expect(page.getByText('In a block, not safe yet')).toBeVisible()
     },
   },

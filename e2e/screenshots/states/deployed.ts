@@ -137,7 +137,7 @@ export const deployedStates: readonly State[] = [
     name: 'run-settled',
     steps: async ({ page, fixtures }) => {
       await open(page, `/runs/${fixtures.settled}`)
-      await expect(page.locator('#proof > summary')).toContainText('Verified')
+      await expect(page.getByRole('region', { name: 'Proof' }).getByRole('heading')).toContainText('Verified')
     },
   },
   { name: 'run-refused', steps: ({ page, fixtures }) => open(page, `/runs/${fixtures.refused}`) },

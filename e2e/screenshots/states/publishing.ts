@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { openProof } from '../../run-page'
 import { expect, open, openChanged } from '../shared-steps'
 import type { State } from '../state'
 
@@ -49,7 +48,6 @@ export const publishingStates: readonly State[] = [
     steps: async ({ page, fixtures }) => {
       await withPublications(page, [])
       await openChanged(page, `/runs/${fixtures.settled}`, 'publishing/store', (reply) => ({ ...reply, store: store() }))
-      await openProof(page)
       await page.getByRole('button', { name: 'Archive evidence', exact: true }).click()
       await expect(page.getByRole('dialog').getByText('uploads.pinata.cloud')).toBeVisible()
     },
@@ -65,7 +63,6 @@ export const publishingStates: readonly State[] = [
         { ...published(), isOutdated: true },
       ])
       await open(page, `/runs/${fixtures.settled}`)
-      await openProof(page)
       await expect(page.getByText('phat verify ipfs://')).toBeVisible()
     },
   },

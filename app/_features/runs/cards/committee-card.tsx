@@ -8,18 +8,16 @@ import { type Column, Table } from '@/app/_ui/display/table'
 import { formatClock, formatCount, shortenId } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import type { MemberView, RunView } from '@/engine/core'
-import { attestationKey } from '../evidence/attestation-key'
-import type { Check, RunChecks } from '../evidence/check-run'
-import { firstNumber, formatFixedPercent, formatPorts, type PortFormat, priceUnit } from '../figures'
+import { attestationChecksOf, findInvalidReason, type RunChecks } from '../evidence/member-checks'
+import { firstNumber, formatPorts, type PortFormat, priceUnit } from '../figures'
 import { MemberName } from '../member-name'
 import { operatorTexts } from '../operator-texts'
-import { endedWithoutCommittee, faultsOf, memberState, orderMembers } from '../run-labels'
+import { faultsOf, memberState, observedValues, orderMembers } from '../run-labels'
 import { runTexts } from '../texts'
-import { Rejections } from './rejections'
 
 const texts = runTexts.committee
 
-/** Each committee member’s observation, deviation and signature, and the result of verifying that signature in the browser. */
+/** Each committee member’s observation and signature, and the result of verifying that signature in the browser. */
 export function CommitteeCard({
   view,
   brick,
@@ -41,16 +39,13 @@ export function CommitteeCard({
       flush
       title={texts.title}
       hint={quorum && (hasOperators ? operatorTexts.hint(quorum) : texts.hint(quorum, formatCount(committee.rosterSize)))}
-      end={<CheckCount checks={checks} />}
     >
       <Table
         caption={texts.title}
         columns={hasOperators ? [OPERATOR_COLUMN, ...columns.filter(({ id }) => id !== 'stake')] : [WORKER_COLUMN, ...columns]}
         rows={orderMembers(members)}
         rowKey={({ address }) => address}
-        empty={endedWithoutCommittee(view) ? runTexts.noCommittee : hasOperators ? operatorTexts.pending : texts.empty}
       />
-      {hasOperators && <Rejections view={view} />}
     </Card>
   )
 }
@@ -59,26 +54,6 @@ const unitOf = ({ agreement, members }: RunView, brick: string | undefined) =>
   priceUnit(
     brick === undefined ? undefined : (agreement?.values[brick] ?? members.map((member) => observedValues(member, brick)).find(Boolean)),
   )
-
-const observedValues = ({ sight }: MemberView, brick: string | undefined) =>
-  brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
-
-function CheckCount({ checks }: { checks: RunChecks | undefined }) {
-  if (!checks || checks.valid + checks.invalid === 0) return null
-  if (checks.invalid > 0)
-    return (
-      <span role="status" className="flex items-center gap-1.5 font-medium text-bad">
-        <ShieldAlert size={14} aria-hidden="true" />
-        {texts.invalid(checks.invalid)}
-      </span>
-    )
-  return (
-    <span role="status" className="flex items-center gap-1.5 text-ok">
-      <ShieldCheck size={14} aria-hidden="true" />
-      {texts.verified(checks.valid)}
-    </span>
-  )
-}
 
 const WORKER_COLUMN: Column<MemberView> = {
   id: 'worker',
@@ -124,7 +99,6 @@ function columnsOf(
       numeric: true,
       cell: (member) => <Observed member={member} brick={brick} format={format} among={among} />,
     },
-    { id: 'off', head: texts.off, numeric: true, cell: (member) => <Deviation member={member} brick={brick} /> },
     { id: 'stake', head: texts.stake, numeric: true, wideOnly: true, cell: ({ stakePha }) => formatCount(stakePha) },
     {
       id: 'attestation',
@@ -192,25 +166,17 @@ function noValueReason({ operator, sight }: MemberView): string {
   return sight.state === 'rejected' ? runTexts.saw.rejected : sight.state === 'silent' ? operatorTexts.silent : texts.nothing
 }
 
-function Deviation({ member: { sight }, brick }: { member: MemberView; brick: string | undefined }) {
-  const off = brick !== undefined && 'off' in sight ? sight.off[brick] : undefined
-  if (typeof off !== 'string') return null
-  return <span className={sight.state === 'outlier' ? 'text-bad' : undefined}>{formatFixedPercent(off)}</span>
-}
-
 function SignatureCheck({ member, view, checks }: { member: MemberView; view: RunView; checks: RunChecks | undefined }) {
-  const attestationChecks = member.attestations
-    .map(({ slot }) => checks?.attestations[attestationKey(member.address, slot)])
-    .filter((check) => check !== undefined)
+  const attestationChecks = attestationChecksOf(member, checks)
   const observationCheck = checks?.observations[member.address]
-  const failedCheck: Check | undefined = [...attestationChecks, observationCheck].find((check) => check?.state === 'invalid')
-  if (failedCheck?.state === 'invalid')
+  const invalidReason = findInvalidReason(member, checks)
+  if (invalidReason !== undefined)
     return (
-      <span className="flex items-center gap-1.5 text-bad" title={failedCheck.why}>
+      <span className="flex items-center gap-1.5 text-bad" title={invalidReason}>
         <ShieldAlert size={14} aria-hidden="true" className="shrink-0" />
         <span className="font-strong">
           {runTexts.verified.invalid}
-          <span className="sr-only">: {failedCheck.why}</span>
+          <span className="sr-only">: {invalidReason}</span>
         </span>
       </span>
     )

@@ -1,7 +1,6 @@
-import { useState } from 'react'
 import { cx } from '@/app/_ui/cx'
 import { formatClock } from '@/app/_ui/format'
-import { FactsSection } from '@/app/_ui/layout/page-body'
+import { Card } from '@/app/_ui/layout/card'
 import type { RunView } from '@/engine/core'
 import { describeEvent } from '@/engine/core'
 import { MemberName } from '../member-name'
@@ -9,42 +8,17 @@ import { runTexts } from '../texts'
 import type { StreamState } from '../use-run'
 
 const texts = runTexts.events
-/** How many events are shown before the rest are collapsed. */
-const COLLAPSED_EVENT_COUNT = 12
 /** Marks where an event’s text names a member, so that the name can be a link. */
 const NAME_SLOT = '{member}'
 const TONES = { neutral: 'text-ink-3', ok: 'text-ok', warn: 'text-warn', bad: 'text-bad' } as const
 
 /** Every event of the run, newest first, and whether more may come. */
-export function EventsPanel({ view, stream, ended }: { view: RunView; stream: StreamState; ended: boolean }) {
-  const newest = view.events.toReversed()
-  // Earlier events are collapsed only if the run had ended before the page opened, so that the list never collapses while the user reads
-  // it.
-  const [hadEndedOnMount] = useState(ended)
-  const isCollapsible = hadEndedOnMount && newest.length > COLLAPSED_EVENT_COUNT + 3
-  return (
-    <FactsSection
-      title={
-        <span className="flex items-center gap-2">
-          {texts.title}
-          <span className="figures rounded-1 bg-hover px-1.5 font-normal text-2xs text-ink-3">{view.events.length}</span>
-        </span>
-      }
-      end={<Stream stream={stream} />}
-    >
-      {view.events.length === 0 && <p className="text-ink-3 text-xs">{texts.none}</p>}
-      <Events events={newest.slice(0, isCollapsible ? COLLAPSED_EVENT_COUNT : undefined)} members={view.members} />
-      {isCollapsible && (
-        <details className="border-line border-t text-xs">
-          <summary className="cursor-pointer rounded-1 py-2 text-ink-3 hover:text-ink pointer-coarse:py-3">
-            {texts.earlier(newest.length - COLLAPSED_EVENT_COUNT)}
-          </summary>
-          <Events events={newest.slice(COLLAPSED_EVENT_COUNT)} members={view.members} />
-        </details>
-      )}
-    </FactsSection>
-  )
-}
+export const EventsPanel = ({ view, stream }: { view: RunView; stream: StreamState }) => (
+  <Card title={texts.title} end={<Stream stream={stream} />}>
+    {view.events.length === 0 && <p className="text-ink-3 text-xs">{texts.none}</p>}
+    <Events events={view.events.toReversed()} members={view.members} />
+  </Card>
+)
 
 function Events({ events, members }: Pick<RunView, 'events' | 'members'>) {
   return (
@@ -64,7 +38,7 @@ function Events({ events, members }: Pick<RunView, 'events' | 'members'>) {
               {after !== undefined && (member ? <MemberName member={member} /> : worker?.slice(0, 8))}
               {after}
             </span>
-            <span title={detail} className={cx('figures max-w-28 shrink-0 truncate text-right text-2xs', TONES[tone])}>
+            <span title={detail} className={cx('figures max-w-28 shrink-0 md:max-w-96 truncate text-right text-2xs', TONES[tone])}>
               {detail}
             </span>
           </li>

@@ -12,18 +12,7 @@ import {
   runIdOf,
   verifyObservation,
 } from '@/engine/core'
-import { attestationKey } from './attestation-key'
-
-/** The result of verifying one signature in the browser. */
-export type Check = { state: 'valid' } | { state: 'invalid'; why: string }
-
-/** The verification results of all signatures of a run, keyed by worker, and for attestations also by slot. */
-export interface RunChecks {
-  observations: Readonly<Record<string, Check>>
-  attestations: Readonly<Record<string, Check>>
-  valid: number
-  invalid: number
-}
+import { attestationKey, type Check, type RunChecks } from './member-checks'
 
 const VALID: Check = { state: 'valid' }
 const invalid = (why: string): Check => ({ state: 'invalid', why })

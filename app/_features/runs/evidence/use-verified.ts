@@ -4,7 +4,7 @@ import { offline, type Problem, ProblemError, readProblem, routePath, streams, t
 import type { Run } from '@/app/_schemas'
 import type { RunView } from '@/engine/core'
 import type { EvidenceVerdict } from './check-evidence'
-import type { RunChecks } from './check-run'
+import type { RunChecks } from './member-checks'
 
 /** The state of the replay in the browser. */
 export type Verified =

@@ -50,7 +50,8 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
             },
             {
               id: 'result',
-              head: texts.result,
+              head: <span className="md:pl-6">{texts.result}</span>,
+              className: 'md:pl-8',
               cell: ({ state, note }) => (
                 <>
                   <ToneText tone={TONES[state]}>{texts.states[state]}</ToneText>

@@ -1,4 +1,4 @@
-/** The texts of a run’s result and of the badge that holds its proof. */
+/** The texts of a run’s result. */
 export const resultTexts = {
   label: 'Result',
   feed: (name: string) => `Feed: ${name}`,
@@ -18,17 +18,5 @@ export const resultTexts = {
       would_fail: 'Total that would fail',
       skipped: 'Total skipped',
     },
-  },
-  proof: {
-    title: 'Proof',
-    valid: 'Verified in this browser',
-    warned: 'Verified, with warnings',
-    invalid: 'A check failed',
-    unchecked: 'Not verified yet',
-    checking: 'Verifying',
-    agreed: (count: number, of: number) => `${count} of ${of} agreed`,
-    disagreed: (count: number) => `${count} disagreed`,
-    notFinal: 'not final yet',
-    refused: 'No agreement',
   },
 } as const

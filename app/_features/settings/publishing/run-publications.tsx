@@ -7,7 +7,6 @@ import { useQuery } from '@/app/_client/use-query'
 import type { Run } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { Card } from '@/app/_ui/layout/card'
-import { FactsSection } from '@/app/_ui/layout/page-body'
 import { PublishDialog } from './confirm-dialog'
 import { NoStore, PublicationList } from './publication-list'
 import { publishingTexts } from './texts'
@@ -15,20 +14,19 @@ import { publishingTexts } from './texts'
 const texts = publishingTexts.evidence
 const PENDING_REFRESH_MS = 1_500
 
-/** The addresses of a run’s published evidence, and the button that publishes it. On the page of a pruned run it is a card. */
+/** The addresses of a run’s published evidence, and the button that publishes it. */
 export function RunPublications({ run, hasEnded }: { run: Pick<Run, 'id' | 'owner' | 'role' | 'clearedMs'>; hasEnded: boolean }) {
   const input = { params: { id: run.id } }
   const cached = useQuery(routes.listRunPublications, input, { enabled: false })
   const isPending = cached.state === 'ready' && cached.data.publications.some(({ status }) => status === 'pending')
   const query = useQuery(routes.listRunPublications, input, { refreshMs: isPending ? PENDING_REFRESH_MS : undefined })
   const [isConfirming, setConfirming] = useState(false)
-  const Frame = run.clearedMs === null ? FactsSection : Card
   if (query.state === 'loading') return null
   if (query.state === 'failed')
     return (
-      <Frame title={texts.title}>
+      <Card title={texts.title}>
         <ProblemState title={publishingTexts.failed} problem={query.problem} onRetry={query.retry} />
-      </Frame>
+      </Card>
     )
   const { hasStore, publications } = query.data
   const mayPublish = hasEnded && run.clearedMs === null && run.role !== 'viewer'
@@ -36,7 +34,7 @@ export function RunPublications({ run, hasEnded }: { run: Pick<Run, 'id' | 'owne
   const queued = publications.find((one) => one.status !== 'published')
   const label = queued ? publishingTexts.retry : publications.length > 0 ? texts.again : texts.publish
   return (
-    <Frame title={texts.title}>
+    <Card title={texts.title}>
       <div className="flex flex-col gap-2">
         {publications.length === 0 && <p className="text-ink-3 text-xs">{texts.offer}</p>}
         <PublicationList publications={publications.toReversed()} kind="evidence" />
@@ -58,6 +56,6 @@ export function RunPublications({ run, hasEnded }: { run: Pick<Run, 'id' | 'owne
           onClose={() => setConfirming(false)}
         />
       )}
-    </Frame>
+    </Card>
   )
 }

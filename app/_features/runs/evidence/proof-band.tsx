@@ -1,30 +1,64 @@
-import { Check, Minus, TriangleAlert, X } from 'lucide-react'
+import { Check, Minus, RotateCcw, Shield, ShieldAlert, ShieldCheck, TriangleAlert, X } from 'lucide-react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
+import type { Tone } from '@/app/_ui/display/badge'
 import { shortenId } from '@/app/_ui/format'
-import { FactsSection } from '@/app/_ui/layout/page-body'
+import { Fold } from '@/app/_ui/layout/fold'
 import { runTexts } from '../texts'
 import type { EvidenceLine } from './check-evidence'
+import type { RunChecks } from './member-checks'
 import { Signers } from './signers'
 import type { Verified } from './use-verified'
+import { verdictOf } from './verdict'
 
 const texts = runTexts.verified
 /** The most important checks. The others are shown on request, or if one of them has failed. */
 const PRIMARY_CHECKS: readonly EvidenceLine['id'][] = ['bundle', 'owner', 'attestations', 'reports', 'unsigned']
 
-/** The results of replaying the run from its evidence in the browser. */
-export function VerifiedPanel({ verified }: { verified: Verified }) {
+const CHECK_GRID = 'grid gap-x-8 sm:grid-cols-2 xl:grid-cols-4'
+const NO_VERDICT = { Icon: Shield, colour: 'bg-hover text-ink-3' }
+const SEALS: Partial<Record<Tone, typeof NO_VERDICT>> = {
+  ok: { Icon: ShieldCheck, colour: 'bg-ok-soft text-ok' },
+  warn: { Icon: ShieldAlert, colour: 'bg-warn-soft text-warn' },
+  bad: { Icon: ShieldAlert, colour: 'bg-bad-soft text-bad' },
+}
+
+/** What this browser has verified of a run: the verdict, the signatures, and the results of replaying its evidence. */
+export function ProofBand({ verified, checks }: { verified: Verified; checks: RunChecks | undefined }) {
+  const { text, tone } = verdictOf(verified, checks)
+  const { Icon, colour } = SEALS[tone] ?? NO_VERDICT
   return (
-    <FactsSection title={texts.title} end={<VerdictSummary verified={verified} />}>
+    <section id="proof" aria-label={texts.label} className="flex scroll-mt-16 flex-col gap-3 border-line border-t p-4 xl:px-6">
+      <header className="flex flex-wrap items-center gap-3">
+        <span className={cx('grid size-9 shrink-0 place-items-center rounded-3', colour)}>
+          <Icon size={20} aria-hidden="true" />
+        </span>
+        <div className="min-w-0 flex-1 basis-56">
+          <h2 className={cx('font-strong text-md', tone === 'bad' && 'text-bad')}>{text}</h2>
+          <p className="flex flex-wrap gap-x-4 text-ink-2 text-xs">
+            <SignatureCount checks={checks} />
+            {verified.state === 'done' && <span className="text-ink-3">{texts.took(verified.verdict.tookMs)}</span>}
+          </p>
+        </div>
+        {'again' in verified && (
+          <Button size="sm" icon={<RotateCcw size={13} aria-hidden="true" />} onClick={verified.again}>
+            {runTexts.verifyAgain}
+          </Button>
+        )}
+      </header>
       <Body verified={verified} />
-    </FactsSection>
+    </section>
   )
 }
 
-function VerdictSummary({ verified }: { verified: Verified }) {
-  if (verified.state !== 'done') return null
-  if (!verified.verdict.ok) return <span className="font-strong text-bad">{texts.invalid}</span>
-  return <span className="figures">{texts.took(verified.verdict.tookMs)}</span>
+function SignatureCount({ checks }: { checks: RunChecks | undefined }) {
+  if (!checks || checks.valid + checks.invalid === 0) return null
+  const { valid, invalid } = checks
+  return (
+    <span role="status" className={invalid > 0 ? 'font-medium text-bad' : undefined}>
+      {invalid > 0 ? runTexts.committee.invalid(invalid) : runTexts.committee.verified(valid)}
+    </span>
+  )
 }
 
 function Body({ verified }: { verified: Verified }) {
@@ -46,9 +80,6 @@ function Body({ verified }: { verified: Verified }) {
         <p className="mt-0.5 text-ink-2">
           {texts.failedText} {verified.problem.detail} {verified.problem.remedy}
         </p>
-        <Button size="sm" className="mt-2" onClick={verified.again}>
-          {runTexts.verifyAgain}
-        </Button>
       </div>
     )
   const { lines, ok, signers, releases, warnings = [] } = verified.verdict
@@ -57,7 +88,7 @@ function Body({ verified }: { verified: Verified }) {
   const failed = lines.filter((line) => !line.ok)
   return (
     <div role={ok ? 'status' : 'alert'}>
-      <ul className="flex flex-col">
+      <ul className={CHECK_GRID}>
         {[...first, ...failed.filter(({ id }) => !PRIMARY_CHECKS.includes(id))].map((line) => (
           <Line key={line.id} line={line} />
         ))}
@@ -77,14 +108,13 @@ function Body({ verified }: { verified: Verified }) {
         ))}
       {ok && signers && <Signers signers={signers} />}
       {ok && rest.length > 0 && (
-        <details className="mt-1 text-xs">
-          <summary className="cursor-pointer rounded-1 py-1 text-ink-3 hover:text-ink">{texts.more(rest.length)}</summary>
-          <ul>
+        <Fold isStatic title={texts.more(rest.length)}>
+          <ul className={CHECK_GRID}>
             {rest.map((line) => (
               <Line key={line.id} line={line} />
             ))}
           </ul>
-        </details>
+        </Fold>
       )}
     </div>
   )
@@ -96,20 +126,17 @@ function Line({ line: { title, detail, ok } }: { line: EvidenceLine }) {
   const StatusIcon = ok ? Check : X
   const isId = /^\S+$/.test(detail)
   return (
-    <li className={cx('flex gap-2 py-1 text-xs', ok && isId ? 'items-center' : 'items-start')}>
+    <li className={cx('flex gap-2 py-1 text-xs', !ok && 'col-span-full')}>
       <StatusIcon size={14} aria-hidden="true" className={cx('mt-px shrink-0', ok ? 'text-ok' : 'text-bad')} />
       <span className={cx('min-w-0', !ok && 'text-bad')}>
         <span className={ok ? undefined : 'font-strong'}>
           {title}
           <span className="sr-only">: {ok ? texts.valid : texts.invalid}</span>
         </span>
-        {!(ok && isId) && <span className={cx('block break-words', ok ? 'text-2xs text-ink-3' : 'text-ink-2')}>{detail}</span>}
-      </span>
-      {ok && isId && (
-        <span title={detail} className="figures ml-auto shrink-0 text-2xs text-ink-3">
-          {shortenId(detail, 4, 4)}
+        <span title={detail} className={cx('block break-words', ok ? 'text-2xs text-ink-3' : 'text-ink-2', ok && isId && 'figures')}>
+          {ok && isId ? shortenId(detail, 8, 6) : detail}
         </span>
-      )}
+      </span>
     </li>
   )
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sampleRuns } from '@/engine/protocol/record/sample-run.fixture'
-import { cleared, hash, render } from './run-page.fixture'
-import { runTexts } from './texts'
+import { cleared, hash, render } from '../run-page.fixture'
+import { runTexts } from '../texts'
 
 test('a partly settled run shows its remedy, and the slot that was not sent', () => {
   const last = { runId: hash, at: 9_000 }
@@ -38,14 +38,7 @@ test('a cleared run says so and since when, and shows its value, why, and its se
     runTexts.cleared.evidence,
   ])
     expect(html).toContain(text)
-  for (const absent of [
-    runTexts.committee.title,
-    runTexts.saw.title,
-    runTexts.events.title,
-    runTexts.verified.title,
-    runTexts.onCanvas,
-    'have not arrived',
-  ])
+  for (const absent of [runTexts.committee.title, runTexts.events.title, runTexts.verified.label, runTexts.onCanvas, 'have not arrived'])
     expect(html).not.toContain(absent)
 })
 

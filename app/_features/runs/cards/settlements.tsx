@@ -1,21 +1,22 @@
+import type { ReactNode } from 'react'
 import { TransactionLink } from '@/app/_features/chains/transaction-link'
 import { centsOf, formatCents } from '@/app/_format/gas'
-import { ZoneMark } from '@/app/_graph/marks/zone-mark'
 import type { ChainInfo, Run, RunSettlement, SubstrateChainInfo } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
+import { Badge } from '@/app/_ui/display/badge'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
-import { formatClock, formatCount, shortenId } from '@/app/_ui/format'
-import { FactsSection } from '@/app/_ui/layout/page-body'
+import { formatClock, formatCount } from '@/app/_ui/format'
+import { Fold } from '@/app/_ui/layout/fold'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { formatGwei, truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
 import type { RunView, SettlementView } from '@/engine/core'
 import { costWei, formatRunSeconds } from '../figures'
-import { readBundleParts, writesSecondGenerationFeed } from '../read-run'
+import { writesSecondGenerationFeed } from '../read-run'
+import type { StatusLabel } from '../run-labels'
 import { runTexts } from '../texts'
-import type { Confirmations } from './confirmations'
-import { awaitsUpload, endedByUpload } from './held-reports'
+import { type Confirmations, countConfirmations } from './confirmations'
 
 const texts = runTexts.settlement
 
@@ -29,89 +30,79 @@ const SubstrateDelivery = lazyComponent(() => import('./substrate-delivery').the
 
 type Target = Pick<SettlementView, 'chain' | 'slot'>
 
-/** What was sent to each chain: the transaction, its block, its cost and its confirmations. */
-export function SettlementPanel({
-  view,
-  run,
-  chains,
-  substrateChains,
-  confirmationsOf,
-}: {
+interface Props {
   view: RunView
-  run: Run | undefined
+  run: Run
   chains: readonly ChainInfo[]
   substrateChains: readonly SubstrateChainInfo[]
-  confirmationsOf: (settlement: SettlementView) => Confirmations | undefined
-}) {
-  const { settlements, failedDeliveries } = view
+}
+
+/** What was sent to each chain: the transaction, its block, its cost and its confirmations. */
+export function Settlements({ view: { settlements, failedDeliveries }, run, chains, substrateChains }: Props) {
   const unsent = failedDeliveries.filter((failure) => !settlements.some(({ slot }) => slot === failure.slot))
-  const count = settlements.length + unsent.length
-  const [first] = settlements
+  const hasSeveral = settlements.length + unsent.length > 1
   const chainOf = ({ chain }: Target) => chains.find(({ id }) => id === chain)
   const substrateChainOf = ({ chain }: Target) => substrateChains.find(({ id }) => id === chain)
-  const rowOf = (settlement: Target) => run?.settlements.find(({ slot }) => slot === settlement.slot)
-  const isSubstrate = ({ chain = '' }: Target) => familyOf(chain) === 'substrate'
-  const nameOf = (settlement: Target) =>
-    (chainOf(settlement) ?? substrateChainOf(settlement))?.name ?? settlement.chain ?? texts.slot(settlement.slot)
-  const failureOf = (settlement: Target) => failedDeliveries.find(({ slot }) => slot === settlement.slot)
-  const stateOf = (settlement: SettlementView) =>
-    failureOf(settlement) ? (
-      <span className="text-bad">{isSubstrate(settlement) ? texts.failed : texts.reverted}</span>
-    ) : (
-      <span className="text-accent">{settlementStateLabel(settlement, confirmationsOf(settlement), chainOf(settlement))}</span>
-    )
+  const nameOf = (target: Target) => (chainOf(target) ?? substrateChainOf(target))?.name ?? target.chain ?? texts.slot(target.slot)
   return (
-    <FactsSection
-      title={
-        <span className="[&>svg]:mr-2 [&>svg]:inline">
-          <ZoneMark zone="chain" />
-          {texts.title}
-        </span>
-      }
-      end={count === 1 && first && <span className="font-medium">{stateOf(first)}</span>}
-    >
-      {count === 0 && <p className="text-ink-3 text-xs">{nothingSentReason(view, run)}</p>}
-      {settlements.map((settlement) => (
-        <div key={settlement.slot} className="not-first:mt-4">
-          {count > 1 && (
-            <p className="mb-1 flex justify-between gap-3 text-xs">
-              <span className="min-w-0 truncate font-medium">{nameOf(settlement)}</span>
-              <span className="shrink-0">{stateOf(settlement)}</span>
-            </p>
-          )}
-          <Meter confirmations={confirmationsOf(settlement)} />
-          {isSubstrate(settlement) ? (
-            <SubstrateDelivery settlement={settlement} row={rowOf(settlement)} chain={substrateChainOf(settlement)} />
-          ) : (
-            <KeyValue facts={factsOf(settlement, run, rowOf(settlement), chainOf(settlement))} />
-          )}
-          {failedDeliveries
-            .filter(({ slot }) => slot === settlement.slot)
-            .map((failure) => (
+    <>
+      {settlements.map((settlement) => {
+        const chain = chainOf(settlement)
+        const row = run.settlements.find(({ slot }) => slot === settlement.slot)
+        const isSubstrate = familyOf(settlement.chain ?? '') === 'substrate'
+        const failures = failedDeliveries.filter(({ slot }) => slot === settlement.slot)
+        const confirmations = countConfirmations(settlement, chain)
+        const state: StatusLabel =
+          failures.length > 0
+            ? { text: isSubstrate ? texts.failed : texts.reverted, tone: 'bad' }
+            : { text: settlementStateLabel(settlement, confirmations, chain), tone: settlement.state === 'final' ? 'ok' : 'run' }
+        return (
+          <Delivery key={settlement.slot} name={nameOf(settlement)} state={state}>
+            {settlement.state !== 'final' && <Meter confirmations={confirmations} />}
+            {failures.map((failure) => (
               <FailedDeliveryFacts key={failure.slot} failure={failure} />
             ))}
-          {settlement.reorgs > 0 && <p className="mt-1 text-warn text-xs">{texts.reorged(settlement.reorgs)}</p>}
-        </div>
-      ))}
+            {settlement.reorgs > 0 && <p className="mb-1 text-warn text-xs">{texts.reorged(settlement.reorgs)}</p>}
+            {isSubstrate ? (
+              <SubstrateDelivery settlement={settlement} row={row} chain={substrateChainOf(settlement)} />
+            ) : (
+              <Facts facts={factsOf(settlement, run, row, chain)} isBrief={hasSeveral} />
+            )}
+          </Delivery>
+        )
+      })}
       {unsent.map((failure) => (
-        <div key={failure.slot} className="not-first:mt-4">
-          <p className="mb-1 flex justify-between gap-3 text-xs">
-            <span className="min-w-0 truncate font-medium">{nameOf(failure)}</span>
-            <span className="shrink-0 text-bad">{texts.notSent}</span>
-          </p>
+        <Delivery key={failure.slot} name={nameOf(failure)} state={{ text: texts.notSent, tone: 'bad' }}>
           <FailedDeliveryFacts failure={failure} />
-        </div>
+        </Delivery>
       ))}
-    </FactsSection>
+    </>
   )
 }
 
-function nothingSentReason(view: RunView, run: Run | undefined): string {
-  if (endedByUpload(view)) return texts.uploadFailed
-  if (run && awaitsUpload(run)) return texts.awaitsUpload
-  const hasWrites = Boolean(run && readBundleParts(run.bundle)?.settlements.length)
-  if (view.effects.length > 0 && !hasWrites) return texts.onlyEffects
-  return view.status.kind === 'ended' ? texts.skipped : texts.none
+const Delivery = ({ name, state, children }: { name: string; state: StatusLabel; children: ReactNode }) => (
+  <div className="not-first:mt-3 border-line not-first:border-t not-first:pt-3">
+    <p className="mb-2 flex flex-wrap items-center justify-between gap-x-3 gap-y-1">
+      <span className="min-w-0 truncate font-strong text-sm">{name}</span>
+      <Badge tone={state.tone}>{state.text}</Badge>
+    </p>
+    {children}
+  </div>
+)
+
+const RAW_FACTS = ['mark', 'valid', 'gas', 'time']
+
+/** A transaction’s facts. If `isBrief`, the raw ones fold, so that several transactions fit. */
+function Facts({ facts, isBrief }: { facts: readonly Fact[]; isBrief: boolean }) {
+  if (!isBrief) return <KeyValue facts={facts} />
+  return (
+    <>
+      <KeyValue dense facts={facts.filter(({ id }) => !RAW_FACTS.includes(id))} />
+      <Fold title={texts.details}>
+        <KeyValue dense facts={facts.filter(({ id }) => RAW_FACTS.includes(id))} />
+      </Fold>
+    </>
+  )
 }
 
 function settlementStateLabel(settlement: SettlementView, confirmations: Confirmations | undefined, chain: ChainInfo | undefined): string {
@@ -138,7 +129,7 @@ function Meter({ confirmations }: { confirmations: Confirmations | undefined }) 
   )
 }
 
-function factsOf(settlement: SettlementView, run: Run | undefined, row: RunSettlement | undefined, chain: ChainInfo | undefined): Fact[] {
+function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | undefined, chain: ChainInfo | undefined): Fact[] {
   const inclusion = 'inclusion' in settlement ? settlement.inclusion : undefined
   const facts: (Fact | undefined)[] = [
     { id: 'tx', name: texts.transaction, value: <TransactionLink chainId={settlement.chain ?? ''} chain={chain} hash={settlement.hash} /> },
@@ -162,12 +153,12 @@ function factsOf(settlement: SettlementView, run: Run | undefined, row: RunSettl
       name: texts.listedCall(index + 1),
       value: <span className="wrap-anywhere">{call}</span>,
     })),
-    run && !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
+    !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
       ? { id: 'mark', name: texts.mark, value: texts.newerOnly }
       : {
           id: 'mark',
           name: texts.mark,
-          value: `${run ? run.number : shortenId(row?.report.run ?? '')} · slot ${settlement.slot}`,
+          value: `${run.number} · slot ${settlement.slot}`,
           mono: true,
         },
     row && { id: 'valid', name: texts.validUntil, value: formatClock(row.validUntilMs), mono: true },

@@ -1,2 +1,0 @@
-/** The key of one attestation’s check. */
-export const attestationKey = (worker: string, slot: number): string => `${worker}/${slot}`
