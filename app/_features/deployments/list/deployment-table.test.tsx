@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
+import { mountHook, setIsPhone } from '@/app/_client/browser.fixture'
 import { deploymentSummarySchema } from '@/app/_schemas'
 import { DeploymentTable } from './deployment-table'
 
@@ -75,4 +76,16 @@ it('shows a running deployment’s health with its problem, heartbeat and gas', 
   })
   for (const text of ['Late', problem.message, '90\u00a0min', '0.00241']) expect(html).toContain(text)
   expect(html).not.toContain('Running')
+})
+
+it('labels each number on a phone', async () => {
+  setIsPhone(true)
+  const row = deployment({
+    feedValue: { runId: hash('b'), atMs: 1, amount: '62' },
+    health: { ...health, lastWriteMs: 1, heartbeatMs: 3_600_000 },
+    gasSpent: [{ chain: 'eip155:31337', todayWei: '0', last30DaysWei: '2410000000000000' }],
+  })
+  const table = await mountHook(() => DeploymentTable({ deployments: [row], chains: [] }))
+  const text = renderToStaticMarkup(table.current).replace(/<[^>]+>/g, '')
+  expect(text).toMatch(/Last value62Last write \/ heartbeat.* ago.*Gas, 30 days0\.00241/)
 })

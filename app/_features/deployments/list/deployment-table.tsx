@@ -7,6 +7,7 @@ import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import type { DeploymentSummary } from '@/app/_schemas'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
 import { Badge } from '@/app/_ui/display/badge'
+import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
@@ -33,7 +34,7 @@ interface Props {
 
 const none = <span className="text-ink-3">–</span>
 
-/** Deployments as rows. On a phone, the first column holds all details. */
+/** Deployments as rows. On a phone, one column holds all details, and each number has its label. */
 export function DeploymentTable({ deployments, chains, selection, empty }: Props) {
   // Only one layout is rendered, because hiding the other with CSS would nearly double the size of a long table.
   const isPhone = useIsPhone()
@@ -44,14 +45,9 @@ export function DeploymentTable({ deployments, chains, selection, empty }: Props
       id: 'name',
       head: headers.name,
       className: 'max-sm:w-full sm:min-w-56',
-      cell: (row) => (
-        <>
-          <Name deployment={row} chains={chains} />
-          {isPhone && <PhoneDetails deployment={row} chains={chains} />}
-        </>
-      ),
+      cell: (row) => (isPhone ? <PhoneRow deployment={row} chains={chains} /> : <Name deployment={row} chains={chains} />),
     },
-    { id: 'health', head: headers.health, cell: ({ health }) => <HealthBadge health={health} /> },
+    { id: 'health', head: headers.health, wideOnly: true, cell: ({ health }) => <HealthBadge health={health} /> },
     { id: 'last', head: headers.last, wideOnly: true, className: 'w-1/3 min-w-56', cell: (row) => <LastRun deployment={row} /> },
     {
       id: 'write',
@@ -103,17 +99,34 @@ function Name({ deployment, chains }: RowWithChains) {
   )
 }
 
-function PhoneDetails({ deployment, chains }: RowWithChains) {
+function PhoneRow({ deployment, chains }: RowWithChains) {
   const { health, gasSpent, feesSpent } = deployment
+  const value = lastValue(deployment)
+  const facts: (Fact | false)[] = [
+    value !== undefined && { id: 'value', name: listTexts.columns.value, value, mono: true },
+    health.lastWriteMs !== null && {
+      id: 'write',
+      name: health.heartbeatMs ? listTexts.lastWrite : listTexts.sorts.lastWrite,
+      value: <WriteAge health={health} />,
+    },
+    (gasSpent.length > 0 || feesSpent !== undefined) && {
+      id: 'gas',
+      name: listTexts.columns.gas,
+      value: <Gas deployment={deployment} chains={chains} />,
+      mono: true,
+    },
+  ]
   return (
-    <span className="flex flex-col gap-1 py-1">
+    <div className="flex flex-col gap-1.5 py-1.5">
+      <div className="flex items-start justify-between gap-3">
+        <div className="min-w-0">
+          <Name deployment={deployment} chains={chains} />
+        </div>
+        <HealthBadge health={health} />
+      </div>
       <LastRun deployment={deployment} />
-      {health.lastWriteMs !== null && <WriteAge health={health} />}
-      <span className="figures flex flex-wrap gap-x-3 text-2xs text-ink-3 empty:hidden">
-        {lastValue(deployment) !== undefined && <span className="wrap-anywhere text-ink">{lastValue(deployment)}</span>}
-        {(gasSpent.length > 0 || feesSpent) && <Gas deployment={deployment} chains={chains} />}
-      </span>
-    </span>
+      <KeyValue dense facts={facts.filter((fact) => fact !== false)} />
+    </div>
   )
 }
 
