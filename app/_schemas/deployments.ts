@@ -293,6 +293,10 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   nodeSecrets: nodeSecretsSchema,
   /** One entry for each target chain, and for each earlier one on which the deployment is open. Empty without operators. */
   handovers: z.array(handoverSchema),
+  hasThrowawayOwner: z
+    .literal(true)
+    .exactOptional()
+    .meta({ description: 'Present if the owner’s key is known to exist only in a browser’s storage.' }),
   /** Set while the version is so new that a missing signer set or copy needs no action. */
   isRegistering: z.literal(true).exactOptional(),
   runtimeWarnings: recoverabilitySchema.shape.problems

@@ -121,7 +121,7 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
       </div>
       {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
       {approvers && account && account.owner !== owner && <NewOwnerHint deployment={deployment} account={account} approvers={approvers} />}
-      {isLocal && !(approvers && account) && account?.owner !== owner && (
+      {isLocal && deployment.hasThrowawayOwner && !(approvers && account) && account?.owner !== owner && (
         <p className="max-w-72 text-2xs text-ink-3">
           <LostKeyHint lead={deployTexts.lostKey.lost} />
         </p>

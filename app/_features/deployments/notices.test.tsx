@@ -29,6 +29,19 @@ test.each([null, { status: 'paused', reason: 'Too costly', atMs: 0 }])(
   },
 )
 
+test('offline operators have no second card while a finding reports their outage', () => {
+  const problems = [
+    { code: 'node_cannot_recover', message: 'Ada runs an old version.', remedy: '' },
+    { code: 'operator_not_ready', message: 'Ben and Cleo are offline.', remedy: '' },
+  ]
+  const recoveryOf = (...copies: string[]) => ({ needed: 3, nodes: copies.map((copy) => ({ copy })), problems })
+  const recovery = recoveryOf('confirmed', 'confirmed', 'offline', 'offline')
+  const findings = [{ cause: 'operators_offline' }]
+  expect(show({ recovery })).toContain('would not survive')
+  expect(show({ recovery, findings })).toBe('')
+  expect(show({ recovery: recoveryOf('outdated', 'outdated', 'offline', 'offline'), findings })).toContain('Ada runs an old version.')
+})
+
 test('a pending handover is not hidden in a tab', () => {
   expect(showHandover({ handovers: [{ state: 'pending' }] })).toMatch(/must keep running.*\?tab=settings/)
   expect(showHandover({ handovers: [{ state: 'current' }, { state: 'unknown' }] })).toBe('')

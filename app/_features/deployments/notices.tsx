@@ -71,19 +71,24 @@ export function Notices({ deployment, chains = [] }: { deployment: Deployment; c
       <NotRunning deployment={deployment} />
       {status === 'paused' && <BeforeResuming chains={chains.filter(({ id }) => deployment.targets.some(({ chain }) => chain === id))} />}
       {status !== 'closed' && handovers.some(({ state }) => state !== 'current') && <HandoverNotice deployment={deployment} />}
-      <RecoveryNotice recovery={deployment.recovery} />
+      <RecoveryNotice recovery={deployment.recovery} isOutageShown={hasFinding('operators_offline')} />
       {substrateAccounts.length > 0 && <AccountNotices substrateAccounts={substrateAccounts} findings={findings} />}
     </>
   )
 }
 
-/** Warns if too few nodes keep the deployment. A local chain, which nobody expects to last, is only mentioned beside the operators. */
-function RecoveryNotice({ recovery }: Pick<Deployment, 'recovery'>) {
-  if (!recovery || recovery.nodes.filter(({ copy }) => copy === 'confirmed' || copy === 'pending').length >= recovery.needed) return null
+/**
+ * Warns if too few nodes keep the deployment. Offline nodes are not counted against it while a finding reports their outage. A local
+ * chain, which nobody expects to last, is only mentioned beside the operators.
+ */
+function RecoveryNotice({ recovery, isOutageShown }: Pick<Deployment, 'recovery'> & { isOutageShown: boolean }) {
+  const harmless = ['confirmed', 'pending', ...(isOutageShown ? ['offline'] : [])]
+  if (!recovery || recovery.nodes.filter(({ copy }) => harmless.includes(copy)).length >= recovery.needed) return null
+  const problem = recovery.problems.find(({ code }) => !(isOutageShown && code === 'operator_not_ready'))
   return (
     <Notice
       headline={texts.unrecoverableLead}
-      text={recovery.problems[0]?.message ?? ''}
+      text={problem?.message ?? ''}
       action={<TabLink tab="settings">{texts.toOperators}</TabLink>}
     />
   )

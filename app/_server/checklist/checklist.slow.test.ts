@@ -38,6 +38,7 @@ test('a default deployment on the chain of CHAIN_RPC_URL has only its gas, and a
   await recordKeyOrigin(team.owner.key)
   expect((await read()).filter(({ state }) => state !== 'open')).toMatchObject([{ id: 'gas', state: 'done' }])
   expect((await itemOf('owner'))?.summary).toMatch(/^The owner is a throwaway key/)
+  expect(await root.does('getDeployment', { params: { id } })).toMatchObject({ hasThrowawayOwner: true })
 })
 
 test('sending the amount that the gas item names completes it', async () => {

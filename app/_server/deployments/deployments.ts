@@ -19,6 +19,7 @@ import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { installation, isEmbeddedChain } from '../installation'
 import { presentAlerts } from '../owners/alerts'
+import { isThrowawayKey } from '../owners/key-origin'
 import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/deployment-rows'
 import { findFailing } from '../queries/failing'
 import { findFirstQueuedRun } from '../queries/run-rows'
@@ -101,6 +102,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
     operators,
     ...(nodeSecrets.length > 0 && { nodeSecrets }),
     handovers,
+    ...((await isThrowawayKey(row.ownerKey)) && { hasThrowawayOwner: true }),
     ...(operators && isRegistering(operators, row.status, versionAgeMs) && { isRegistering: true }),
     ...(warnings.length > 0 && { runtimeWarnings: warnings }),
     validityMs: terms.validityMs,
