@@ -16,6 +16,7 @@ import { loadCode, showLoadError } from '../_ui/load-code'
 import { preloadCanvas } from './canvas/canvas-frame'
 import type { BrickMetadata } from './catalogue/brick-metadata'
 import { loadBricksForGraph, loadBricksOnDemand } from './catalogue/load-bricks'
+import { LIARS_TEMPLATE, showLiars } from './dry-run/liars-demo'
 import type { PastFailure } from './dry-run/open-run'
 import { Editor } from './editor'
 import { EditorSkeleton } from './editor-skeleton'
@@ -66,7 +67,8 @@ export function OpenEditor({
   id,
   prefetched,
   still,
-  template,
+  isDemo = false,
+  template = isDemo ? LIARS_TEMPLATE : undefined,
   filled,
   run,
   compares,
@@ -81,7 +83,9 @@ export function OpenEditor({
   prefetched?: Promise<string | undefined>
   /** A static picture of the workflow, shown until the canvas has rendered. */
   still?: ReactNode
-  template?: string
+  /** Opens the demo’s template on a dry run in which workers lie. */
+  isDemo?: boolean
+  template?: string | undefined
   /** The query string of the template’s form. With it, the template opens with its parameters and these values. */
   filled?: string | undefined
   run?: string
@@ -152,7 +156,9 @@ export function OpenEditor({
           filled === undefined
             ? found.graph
             : (await importOnDemand(() => import('./template-form/open-filled'))).graphFromFormQuery(found, filled)
-        await open(graph, undefined, !wasEditedBeforeReload())
+        const isUnedited = !wasEditedBeforeReload()
+        const store = await open(graph, undefined, isUnedited)
+        if (store && isDemo && isUnedited) showLiars(store)
       } else if (run !== undefined) {
         const { openRun, showRun } = await import('./dry-run/open-run')
         const opened = await openRun(run, inDraft, controller.signal)
@@ -176,7 +182,7 @@ export function OpenEditor({
       controller.abort()
       saver?.close()
     }
-  }, [id, template, filled, run, inDraft, tries, isNewToViewer])
+  }, [id, isDemo, template, filled, run, inDraft, tries, isNewToViewer])
 
   if (loadState.state === 'loading') return <EditorSkeleton>{still}</EditorSkeleton>
   const failureBar = failure && <PastFailureBar failure={failure} />

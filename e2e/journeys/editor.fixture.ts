@@ -21,10 +21,14 @@ export async function openTest(page: Page, name: 'Stress test' | 'Backtest'): Pr
   await page.getByRole('menuitem', { name }).click()
 }
 
+/** Opens the home page. It requests its list once it is hydrated; text that is typed earlier would be lost. */
+export async function openHome(page: Page): Promise<void> {
+  await Promise.all([page.waitForResponse(/\/api\/v1\/workflows\?/), page.goto('/')])
+}
+
 /** Opens the list of workflows, filtered by `words`. Other tests add to the list, so a test looks only at its own search results. */
 export async function searchWorkflows(page: Page, words: string): Promise<void> {
-  // The page requests the list once it is hydrated; text that is typed earlier would be lost.
-  await Promise.all([page.waitForResponse(/\/api\/v1\/workflows\?/), page.goto('/')])
+  await openHome(page)
   const results = page.waitForResponse(/\/api\/v1\/workflows\?.*search=/)
   await page.getByRole('searchbox', { name: 'Search workflows' }).fill(words)
   await results

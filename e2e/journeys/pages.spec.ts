@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { LIMITS_KB, openAndCheckWeight } from '../page-weight'
+import { openHome } from './editor.fixture'
 import { test } from './test.fixture'
 
 /** One page of each layout. The simulator’s pages under `/network/server` share theirs with those under `/network`. */
@@ -109,25 +110,21 @@ test('a connection outlasts those of proxies and programs', async ({ request }) 
 })
 
 test('a pasted workflow keeps its lines, and the position of a syntax error is selected', async ({ page }) => {
-  await page.goto('/')
-  const box = page.getByRole('textbox', { name: /share link or workflow/i })
-  await box.evaluate((field, text) => {
-    const clipboardData = new DataTransfer()
-    clipboardData.setData('text', text)
-    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-  }, '{ // mine\n  "format": "phat.graph/1", "nodes": NaN }')
+  await openHome(page)
+  const box = page.getByRole('textbox', { name: 'Say what you want' })
+  await box.fill('{ // mine\n  "format": "phat.graph/1", "nodes": NaN }')
   await page.getByRole('button', { name: 'Import', exact: true }).click()
   await expect(page.getByText('Line 2, column 38: NaN is not a valid JSON number.').first()).toBeVisible()
-  const marked = await box.evaluate((field: HTMLInputElement) => field.value.slice(field.selectionStart ?? 0).slice(0, 3))
+  const marked = await box.evaluate((field: HTMLTextAreaElement) => field.value.slice(field.selectionStart ?? 0).slice(0, 3))
   expect(marked).toBe('NaN')
 })
 
-test('an import that is not a workflow, has unknown fields or is too new is rejected with the reason', async ({ page }) => {
-  await page.goto('/')
-  const box = page.getByRole('textbox', { name: /share link or workflow/i })
+test('an import that only another installation has, has unknown fields or is too new is rejected with the reason', async ({ page }) => {
+  await openHome(page)
+  const box = page.getByRole('textbox', { name: 'Say what you want' })
   for (const [text, why] of [
     ['{"format":"phat.graph/9","nodes":[]}', /phat\.graph\/9/],
-    ['<!doctype html>', /neither a workflow nor a share link/],
+    ['https://bricks.example/w/a1b2c3', /names a page that only bricks\.example can show/],
     [JSON.stringify({ format: 'phat.graph/1', name: 'x', nodes: [], wires: [], meta: {}, more: 1 }), /more|unrecognized/i],
   ] as const) {
     await box.fill(text)

@@ -8,7 +8,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { type Answers, type Chip, type Graph, looksLikeJob } from '@/engine/core'
-import { requestPayList } from '../empty/pay-list/handover'
+import { requestGuide } from '../empty/handover'
 import { PayListGuide } from '../empty/pay-list/lazy'
 import { DraftDryRun } from './draft-dry-run'
 import { DraftFrame } from './draft-frame'
@@ -197,7 +197,7 @@ function useNewWorkflow() {
     attempt(async () => (take ? take((await callApi(routes.getTemplate, { params: { slug } })).graph) : openNew({ template: slug })))
   const openGuide = (listUrl: string | undefined) =>
     attempt(async () => {
-      requestPayList(listUrl)
+      requestGuide('pay-list', listUrl)
       // The router would keep the editor of a workflow that began at this address.
       location.assign(withBasePath('/w/new'))
     })

@@ -20,6 +20,17 @@ const TONES = { crash: 'warn', lag: 'warn', lie: 'bad', collude: 'bad', equivoca
 
 /** The settings of the next dry run: injected worker and source faults, the committee size and the seed. */
 export function FaultPanel() {
+  return (
+    <>
+      <WorkerFaults />
+      <SourcesList />
+      <SeedBox />
+    </>
+  )
+}
+
+/** A slider for each kind of faulty worker, under the committee that they affect. */
+export function WorkerFaults() {
   const texts = dryRunPanelTexts
   const store = useEditorStore()
   const dry = useEditor((state) => state.dry)
@@ -86,8 +97,6 @@ export function FaultPanel() {
           )
         })}
       </div>
-      <SourcesList />
-      <SeedBox />
     </>
   )
 }

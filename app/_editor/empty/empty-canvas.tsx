@@ -1,6 +1,6 @@
 'use client'
 import { LayoutTemplate, ListOrdered } from 'lucide-react'
-import { type DragEvent, useEffect } from 'react'
+import { type DragEvent, useEffect, useState } from 'react'
 import { AnswerScope, useKeptState } from '@/app/_client/reload/use-kept-state'
 import { Button } from '@/app/_ui/controls/button'
 import { buttonClass } from '@/app/_ui/controls/button-class'
@@ -10,18 +10,19 @@ import { pasteText } from '../commands/edit'
 import { tour } from '../commands/help'
 import { useCommandContext, useRun } from '../commands/use-run'
 import { importGraph } from '../commands/workflow'
-import { SentenceField } from '../draft/sentence-field'
+import type { InputKind } from '../draft/input-kind'
+import { StartField } from '../draft/start-field'
 import { BRICK_MIME } from '../palette/brick-mime'
 import { dropCustomBrick } from '../palette/drop-custom-brick'
 import { useAddBrick } from '../palette/use-add-brick'
-import { looksLikeLink } from '../share/looks-like-link'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { FirstBricks } from './first-bricks'
-import { takePayListRequest } from './pay-list/handover'
+import { takeGuideRequest } from './handover'
 import { PayListGuide } from './pay-list/lazy'
 
 const TriggerMenu = lazyComponent(() => import('./trigger-menu').then(({ TriggerMenu }) => TriggerMenu))
+const SourceStep = lazyComponent(() => import('./source-step').then(({ SourceStep }) => SourceStep), { rare: true })
 
 /** The empty state of the canvas. A workflow begins with a sentence, the guide, a template or any brick. */
 export function EmptyCanvas() {
@@ -34,10 +35,19 @@ export function EmptyCanvas() {
   const store = useEditorStore()
   const [isGuided, setGuided] = useKeptState('trigger-menu', false)
   const [listUrl, setListUrl] = useKeptState<string | undefined>('requested-pay-list', undefined)
+  const [source, setSource] = useState<string>()
   useEffect(() => {
-    const url = takePayListRequest()
+    const url = takeGuideRequest('pay-list')
+    const entered = takeGuideRequest('source')
     if (url !== undefined) setListUrl(url)
-  }, [setListUrl])
+    if (entered !== undefined) setSource(entered)
+    if (takeGuideRequest('steps') !== undefined) setGuided(true)
+  }, [setListUrl, setGuided])
+  function start(kind: InputKind, text: string) {
+    if (kind === 'url' || kind === 'address') setSource(text)
+    else if (kind === 'link' || kind === 'workflow') pasteText(context(), text)
+    else set({ overlay: { kind: 'draft', source: { text } } })
+  }
   function drop(event: DragEvent) {
     if (dropCustomBrick(store, event)) return
     const brick = bricks.find(({ id }) => id === event.dataTransfer.getData(BRICK_MIME))
@@ -56,12 +66,7 @@ export function EmptyCanvas() {
         <h2 className="text-center font-strong text-xl tracking-tight">{texts.title}</h2>
         <div data-tour="draw" className="flex flex-col gap-3">
           <AnswerScope name="empty-canvas">
-            <SentenceField
-              isPrimary
-              onDraft={(source) =>
-                looksLikeLink(source.text) ? pasteText(context(), source.text) : set({ overlay: { kind: 'draft', source } })
-              }
-            />
+            <StartField isProminent onStart={start} />
           </AnswerScope>
           <div className="flex flex-wrap justify-center gap-x-1">
             <Button
@@ -81,6 +86,7 @@ export function EmptyCanvas() {
         </div>
         {isGuided ? <TriggerMenu /> : <FirstBricks />}
         {listUrl !== undefined && <PayListGuide url={listUrl} onClose={() => setListUrl(undefined)} />}
+        {source !== undefined && <SourceStep purpose="value" entered={source} onClose={() => setSource(undefined)} />}
         <div className="mt-auto flex flex-wrap items-center justify-center gap-x-1 text-ink-3 text-xs">
           <span className="px-2 pointer-coarse:hidden">{texts.pasteOrDrop}</span>
           {[importGraph, tour].map((command) => (

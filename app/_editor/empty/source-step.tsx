@@ -1,7 +1,8 @@
 'use client'
 import { useMemo } from 'react'
-import type { GraphNode } from '@/engine/core'
+import { type Catalogue, type Graph, type GraphNode, newestBrick } from '@/engine/core'
 import { choicesOf, confirmedSettings, MAX_SOURCES, sourcesIn } from '@/engine/workflow/source'
+import { addNode } from '../edit/nodes'
 import { addressTargetOf } from '../source/address/choose-candidates'
 import { addressTexts } from '../source/address/texts'
 import { ConfirmSourceDialog } from '../source/confirm-source-dialog'
@@ -17,9 +18,26 @@ import { valueNameOf } from './guide'
 import { describeGuards } from './source-notes'
 import type { SourcePurpose } from './triggers'
 import { useGuide } from './use-guide'
+import { withExamples } from './with-examples'
+
+const SCHEDULE = 'interval'
+
+/** A source needs a trigger, so a workflow that begins with its source gets the usual one. */
+function withSchedule(graph: Graph, catalogue: Catalogue): Graph {
+  const brick = graph.nodes.length === 0 ? newestBrick(catalogue, SCHEDULE) : undefined
+  return brick ? addNode(graph, brick, { x: 0, y: 0 }, withExamples(brick, {})).graph : graph
+}
+
+interface SourceStepProps {
+  purpose: SourcePurpose
+  example?: string
+  /** The URL or address with which the user began the workflow. */
+  entered?: string
+  onClose: () => void
+}
 
 /** Has a source confirmed, and adds it in one undo step. */
-export function SourceStep({ purpose, example, onClose }: { purpose: SourcePurpose; example?: string; onClose: () => void }) {
+export function SourceStep({ purpose, example, entered, onClose }: SourceStepProps) {
   const graph = useEditor((state) => state.history.present)
   const guide = useGuide()
   const found = findSources(graph)
@@ -29,8 +47,8 @@ export function SourceStep({ purpose, example, onClose }: { purpose: SourcePurpo
   const count = found ? sourcesIn(found.config).length : 0
   function onAdd(chosen: ChosenPrices) {
     onClose()
-    guide({ bricks: PRICE_BRICKS.map((brick) => ({ brick })) }, ({ history, catalogue }) => ({
-      edit: addPrices(history.present, catalogue, chosen),
+    guide({ bricks: [SCHEDULE, ...PRICE_BRICKS].map((brick) => ({ brick })) }, ({ history, catalogue }) => ({
+      edit: addPrices(withSchedule(history.present, catalogue), catalogue, chosen),
       announcement: `${addressTexts.added(chosen.candidates.length)}.`,
     }))
   }
@@ -38,18 +56,20 @@ export function SourceStep({ purpose, example, onClose }: { purpose: SourcePurpo
     <ConfirmSourceDialog
       title={count > 0 ? sourceListTexts.title(count + 1) : undefined}
       example={count > 0 ? undefined : example}
+      entered={entered}
       name={found ? undefined : valueNameOf(graph)}
       addresses={purpose === 'value' ? { target, onAdd } : undefined}
       peers={peers}
       asksCondition={purpose === 'result'}
       isResult={purpose === 'result'}
-      offersAnother={purpose === 'value' && count + 1 < MAX_SOURCES}
+      // The empty canvas goes with the first source, and takes its dialog along. The guide then offers another.
+      offersAnother={purpose === 'value' && entered === undefined && count + 1 < MAX_SOURCES}
       onClose={onClose}
       onConfirm={(source, sample, next, details) => {
         if (next === 'done') onClose()
         const answer = { ...details, source, sample }
-        guide({ bricks: bricksFor(answer).map((brick) => ({ brick })) }, ({ history, catalogue }) => ({
-          edit: addSource(history.present, catalogue, answer),
+        guide({ bricks: [SCHEDULE, ...bricksFor(answer)].map((brick) => ({ brick })) }, ({ history, catalogue }) => ({
+          edit: addSource(withSchedule(history.present, catalogue), catalogue, answer),
           announcement: texts.added(describeGuards(source)),
         }))
       }}

@@ -24,6 +24,7 @@ import { cardTexts } from '../texts/cards'
 import { dataTexts } from '../texts/data'
 
 const RunResult = lazyComponent(() => import('../dry-run/result/run-result').then(({ RunResult }) => RunResult), { rare: true })
+const WorkerFaults = lazyComponent(() => import('../dry-run/fault-panel').then(({ WorkerFaults }) => WorkerFaults), { rare: true })
 
 const ZONE_STYLES = {
   worker: 'border-zone-head-line bg-zone-head',
@@ -44,22 +45,32 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
   const prefix = useSs58Prefix()
   const { q } = quorumOf(n)
   const result = run.state === 'done' ? run.result : undefined
+  const showsFaults = useEditor((state) => state.aside === 'faults') && run.state !== 'none'
+  // The previous result stays during the next run, so that a slider does not move under the finger.
+  const shown = run.state === 'running' && showsFaults ? run.before : run
   const blamed = run.state === 'done' ? failingBrick(run, catalogue) : undefined
   // A trigger is drawn above the brick that it starts, and often a little to its right.
   const rank = (id: string) => (brickLayouts.get(id)?.kind === 'trigger' ? 0 : 1)
   const rows = [...graph.nodes].sort((a, b) => rank(a.id) - rank(b.id) || a.position.x - b.position.x || a.position.y - b.position.y)
   return (
     <div className="flex flex-col gap-3 p-4">
-      {result && (
+      {shown?.state === 'done' && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
           <div className="mb-2 flex flex-col items-start gap-1.5 *:last:w-full">
             <DemoDataLabel />
-            {run.state === 'done' && <RunResult run={run} />}
+            <RunResult run={shown} />
           </div>
-          <WorkerSquares workers={marksOf(result)} q={result.committee.q} label={outcomeSentence(result)} />
+          {!showsFaults && (
+            <WorkerSquares workers={marksOf(shown.result)} q={shown.result.committee.q} label={outcomeSentence(shown.result)} />
+          )}
         </section>
       )}
-      {!result && compiled.result.ok && sentences.length > 0 && (
+      {showsFaults && (
+        <section className="rounded-3 border border-line bg-raised *:last:border-b-0">
+          <WorkerFaults />
+        </section>
+      )}
+      {!result && !showsFaults && compiled.result.ok && sentences.length > 0 && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
           <h3 className="font-strong text-sm">{cardTexts.inWords}</h3>
           <p className="mt-1 text-ink-2 text-sm">{sentences.join(' ')}</p>

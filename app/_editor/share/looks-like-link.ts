@@ -1,6 +1,16 @@
+const PAGES = [
+  /#v\d+\.\S*$/,
+  /\/link#\S+$/,
+  /\/login\?next=(\/|%2F)\S*$/,
+  /\/s\/?(#\S*)?$/,
+  /\/(s\/\w{20,}|(templates|w)\/[\w-]+|(deployments|runs|approve)\/0x[0-9a-f]{64})\/?([?#]\S*)?$/,
+]
+
 /**
  * Recognises a link to a workflow, custom brick or template without loading the code that reads one. It tells such a link from a source’s
- * URL in a sentence, so it matches only the paths that the product hands out.
+ * URL, so it matches only the paths that the product hands out.
  */
-export const looksLikeLink = (text: string): boolean =>
-  /^\s*https?:\/\/\S*(#v\d+\.\S*|\/link#\S+|\/(s\/\w{20,}|(templates|w)\/[\w-]+)\/?([?#]\S*)?)\s*$/.test(text)
+export function looksLikeLink(text: string): boolean {
+  const url = /^\s*https?:\/\/(\S*)\s*$/.exec(text)?.[1]
+  return url !== undefined && PAGES.some((page) => page.test(url))
+}

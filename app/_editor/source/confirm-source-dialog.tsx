@@ -1,5 +1,5 @@
 'use client'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { InnerAnswerScope, useAnswer } from '@/app/_client/reload/use-kept-state'
 import { Window } from '@/app/_ui/overlays/window'
 import { DEMO_CONTRACTS, SAMPLE_CONSUMERS_CHAIN } from '@/engine/core'
@@ -32,6 +32,8 @@ interface Props extends StepOptions {
   earlier?: Earlier | undefined
   /** A URL of the demo market, for a user who has none. */
   example?: string | undefined
+  /** A URL or address that the user has entered elsewhere. It is submitted as if it had been typed here, so a key in it becomes a secret. */
+  entered?: string | undefined
   /** If set, the URL field also takes a contract’s address, whose sources then join this Sources brick. */
   addresses?: { target: AddressTarget; onAdd: (chosen: ChosenPrices) => void } | undefined
   /** Returns why a source cannot be used, if it cannot. The reason is shown, and prevents confirming. */
@@ -59,10 +61,18 @@ export function ConfirmSourceDialog({ onConfirm, ...props }: Props) {
   )
 }
 
-function SourceWindow({ title = texts.title, request, fetchVersion, response, example, addresses, check, onConfirm, ...options }: Props) {
+function SourceWindow(props: Props) {
+  const { title = texts.title, request, fetchVersion, response, example, entered, addresses, check, onConfirm, ...options } = props
   const state = useSourceRequest(request ?? {}, response, fetchVersion)
   const { fetched, busy, isEdited } = state
   const address = useAddress(state.fields.url ?? '', addresses?.target)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it is submitted once, when the dialog opens
+  useEffect(() => {
+    if (entered === undefined) return
+    state.change({ url: entered })
+    // An address is looked up as soon as it is in the field.
+    if (URL.canParse(entered)) state.load({ url: entered })
+  }, [entered])
   const [received] = useState(fetched)
   const [name, setName] = useAnswer<string | undefined>('name', undefined)
   const loaded = fetched?.ok && !address.isActive ? fetched : undefined

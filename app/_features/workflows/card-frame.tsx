@@ -32,13 +32,13 @@ export function CardFrame({
 }) {
   return (
     <li ref={ref} className={`${CARD_CLASS} overflow-hidden`}>
-      <div className="dotted flex h-34 items-center justify-center border-line border-b p-3">{preview}</div>
+      <div className="dotted flex h-24 items-center justify-center border-line border-b p-3 sm:h-34">{preview}</div>
       <div className="flex flex-1 flex-col gap-1 p-4 pt-3">
         <div className="flex items-start justify-between gap-2">
           <h2 className="min-w-0 break-words font-strong text-sm">{title}</h2>
           {corner}
         </div>
-        <p className="min-h-9 break-words text-ink-2 text-xs">{text}</p>
+        <p className="break-words text-ink-2 text-xs sm:min-h-9">{text}</p>
         {live}
         <div className="mt-auto flex min-h-control-sm flex-wrap items-center gap-x-3 gap-y-1 pt-2 text-ink-3 text-xs">{foot}</div>
       </div>

@@ -9,7 +9,7 @@ const hasFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files'
 export function DropZone({ onFile, children }: { onFile: (file: File) => void; children: ReactNode }) {
   const [isDragOver, setDragOver] = useState(false)
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is a shortcut for the File button, which a keyboard reaches
+    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is a shortcut for the field’s file button, which a keyboard reaches
     <div
       className={cx('flex flex-1 flex-col', isDragOver && 'bg-accent-soft')}
       onDragOver={(event) => {

@@ -10,7 +10,7 @@ export function GallerySkeleton() {
     <div role="status" aria-label={uiTexts.loading} className={gridClass(false)}>
       {range(8).map((card) => (
         <div key={card} className="flex flex-col rounded-3 border border-line bg-raised">
-          <div className="dotted h-34 border-line border-b" />
+          <div className="dotted h-24 border-line border-b sm:h-34" />
           <div className="flex flex-col gap-1 p-4 pt-3">
             <Skeleton className="my-0.5 h-4 w-1/2" />
             <Skeleton className="mt-1 h-3 w-4/5" />

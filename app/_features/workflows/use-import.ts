@@ -4,8 +4,9 @@ import { useState } from 'react'
 import { callApi, localProblem, type Problem, ProblemError, routes } from '@/app/_client/api'
 import { importOnDemand } from '@/app/_client/import-on-demand'
 import { useMutation } from '@/app/_client/use-mutation'
+import type { InputKind } from '@/app/_editor/draft/input-kind'
 import type { DraftSource } from '@/app/_editor/draft/source'
-import { looksLikeLink } from '@/app/_editor/share/looks-like-link'
+import { requestGuide } from '@/app/_editor/empty/handover'
 import { toast } from '@/app/_ui/overlays/toast'
 import { type Graph, looksLikeJob, type ParsedGraph } from '@/engine/core'
 import { workflowTexts } from './texts'
@@ -13,8 +14,8 @@ import { workflowTexts } from './texts'
 const texts = workflowTexts.import
 const REMEDIES: Readonly<Record<string, string>> = texts.remedies
 
-/** Creates workflows from text and files, and opens them. `problem` is the error of the last attempt. */
-export function useCreate(): {
+/** The ways to start a workflow from the home page. `problem` is the error of the last attempt. */
+export interface Creation {
   busy: boolean
   problem: Problem | undefined
   /** The character offset at which the imported text failed to parse. */
@@ -22,13 +23,16 @@ export function useCreate(): {
   dismiss: () => void
   /** The sentence or imported job whose draft dialog is open. */
   drafted: DraftSource | undefined
-  /** Opens or closes the draft dialog. A link to a workflow is imported instead. */
+  /** Opens or closes the draft dialog. */
   draft: (source: DraftSource | undefined) => void
-  /** Opens a template, or an empty canvas. The first edit saves it as a workflow. */
-  begin: (template?: string) => void
-  importText: (text: string) => void
+  /** Opens an empty canvas, with or without the guide. The first edit saves it as a workflow. */
+  begin: (guide?: 'steps') => void
+  start: (kind: InputKind, text: string) => void
   importFile: (file: File) => void
-} {
+}
+
+/** Creates workflows from text and files, and opens them. */
+export function useCreate(): Creation {
   const router = useRouter()
   const [drafted, draft] = useState<DraftSource>()
   const [isNavigating, setNavigating] = useState(false)
@@ -38,11 +42,13 @@ export function useCreate(): {
     router.push(href)
   }
 
-  const { run, busy, problem, reset } = useMutation(async (read: () => Promise<DraftSource>) => {
-    setNavigating(false)
-    const source = await read()
+  async function openCanvas(guide?: 'steps' | 'source', text?: string) {
+    if (guide) requestGuide(guide, text)
+    navigate('/w/new')
+  }
+
+  async function importSource(source: DraftSource) {
     if (looksLikeJob(source.text, source.fileName)) return draft(source)
-    if (source.text.trim() === '') throw importError('empty', texts.empty, texts.label)
     const { resolveImport, brickPreviewPath } = await loadImportParser()
     const found = await resolveImport(source.text)
     if (found.kind === 'template') return navigate(found.path)
@@ -51,6 +57,16 @@ export function useCreate(): {
     if (preview !== undefined) return navigate(preview)
     const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
     navigate(`/w/${id}`)
+  }
+
+  async function start(kind: InputKind, text: string) {
+    if (kind === 'url' || kind === 'address') return openCanvas('source', text)
+    return kind === 'sentence' ? draft({ text }) : importSource({ text })
+  }
+
+  const { run, busy, problem, reset } = useMutation((action: () => Promise<void>) => {
+    setNavigating(false)
+    return action()
   })
 
   return {
@@ -59,10 +75,10 @@ export function useCreate(): {
     errorOffset: typeof problem?.at === 'number' ? problem.at : undefined,
     dismiss: reset,
     drafted,
-    draft: (source) => (source && looksLikeLink(source.text) ? run(async () => source) : draft(source)),
-    begin: (template) => navigate(template === undefined ? '/w/new' : `/w/new?template=${template}`),
-    importText: (text) => run(async () => ({ text })),
-    importFile: (file) => run(async () => ({ text: await textOf(file), fileName: file.name })),
+    draft,
+    begin: (guide) => run(() => openCanvas(guide)),
+    start: (kind, text) => run(() => start(kind, text)),
+    importFile: (file) => run(async () => importSource({ text: await textOf(file), fileName: file.name })),
   }
 }
 

@@ -1,5 +1,6 @@
 import { Search } from 'lucide-react'
 import { TextInput } from '@/app/_ui/controls/text-input'
+import { cx } from '@/app/_ui/cx'
 import { FilterChip } from './filter-chip'
 import { workflowTexts } from './texts'
 
@@ -25,20 +26,8 @@ export function WorkflowFilters({
   total: number
 }) {
   return (
-    <search aria-label={texts.label} className="flex flex-wrap items-center gap-x-4 gap-y-2">
-      {tags.length > 0 && (
-        <fieldset className="flex min-w-0 flex-1 flex-wrap gap-2 max-md:-mx-4 max-md:basis-full max-md:flex-nowrap max-md:overflow-x-auto max-md:px-4 max-md:py-0.5">
-          <legend className="sr-only">{texts.tags}</legend>
-          {tags.map(({ tag, count }) => {
-            const on = filter.tag === tag
-            return <FilterChip key={tag} label={tag} count={count} on={on} onPress={() => change({ tag: on ? undefined : tag })} />
-          })}
-        </fieldset>
-      )}
-      <p role="status" className="ml-auto text-ink-3 text-xs max-md:order-last max-md:ml-0">
-        {texts.shown(total)}
-      </p>
-      <div className="w-60 max-md:w-full">
+    <search aria-label={texts.label} className="flex items-center gap-2 md:items-start md:gap-4">
+      <div className={cx('shrink-0 md:w-60', tags.length > 0 ? 'w-48' : 'w-full')}>
         <TextInput
           type="search"
           icon={<Search size={14} aria-hidden="true" />}
@@ -48,6 +37,18 @@ export function WorkflowFilters({
           onChange={(event) => change({ words: event.target.value })}
         />
       </div>
+      {tags.length > 0 && (
+        <fieldset className="relative flex min-w-0 flex-1 items-center gap-2 max-md:-mr-4 max-md:overflow-x-auto max-md:py-0.5 max-md:pr-4 md:flex-wrap md:pt-0.75">
+          <legend className="sr-only">{texts.tags}</legend>
+          {tags.map(({ tag, count }) => {
+            const on = filter.tag === tag
+            return <FilterChip key={tag} label={tag} count={count} on={on} onPress={() => change({ tag: on ? undefined : tag })} />
+          })}
+        </fieldset>
+      )}
+      <p role="status" className="ml-auto flex h-control shrink-0 items-center text-ink-3 text-xs max-md:sr-only">
+        {texts.shown(total)}
+      </p>
     </search>
   )
 }

@@ -55,10 +55,20 @@ export const listStates: readonly State[] = [
     },
   },
   {
+    name: 'workflows-demo',
+    steps: async ({ page }) => {
+      await open(page, '/w/new?demo=1')
+      await expect(page.getByTestId('agreed-value').last()).toBeVisible()
+    },
+  },
+  {
     name: 'workflows-import-invalid',
     steps: async ({ page }) => {
       await open(page, '/')
-      await page.getByRole('textbox', { name: /share link or workflow/i }).fill('<!doctype html>')
+      // A phone shows the field on request.
+      const showField = page.getByRole('button', { name: 'Describe or import a workflow' })
+      if (await showField.isVisible()) await showField.click()
+      await page.getByRole('textbox', { name: 'Say what you want' }).fill('{ "nodes": NaN }')
       await page.getByRole('button', { name: 'Import', exact: true }).click()
       await expect(page.locator('main').getByRole('alert')).toBeVisible()
     },

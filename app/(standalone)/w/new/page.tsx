@@ -7,9 +7,9 @@ export const metadata: Metadata = { title: 'New workflow' }
 export default async function NewWorkflowPage({
   searchParams,
 }: {
-  searchParams: Promise<Partial<Record<'template' | 'form' | 'run' | 'compare' | 'source' | 'draft', string | string[]>>>
+  searchParams: Promise<Partial<Record<'template' | 'form' | 'run' | 'compare' | 'source' | 'draft' | 'demo', string | string[]>>>
 }) {
-  const { template, form, run, compare, source, draft } = await searchParams
+  const { template, form, run, compare, source, draft, demo } = await searchParams
   const brickMetadata = (await loadPageData()).listSketches()
   if (typeof run === 'string')
     return (
@@ -21,6 +21,7 @@ export default async function NewWorkflowPage({
         inDraft={draft !== undefined}
       />
     )
+  if (demo !== undefined) return <OpenEditor brickMetadata={brickMetadata} isDemo />
   if (typeof template !== 'string') return <OpenEditor brickMetadata={brickMetadata} />
   return <OpenEditor brickMetadata={brickMetadata} template={template} filled={typeof form === 'string' ? form : undefined} />
 }

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { requestPayList, takePayListRequest } from './handover'
+import { requestGuide, takeGuideRequest } from './handover'
 
 it.each([
   ['https://example.com/list', 'https://example.com/list'],
@@ -7,6 +7,7 @@ it.each([
 ])('opens the guide once for the list %s', (url, taken) => {
   const items = new Map<string, string>()
   vi.stubGlobal('sessionStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items), removeItem: items.delete.bind(items) })
-  requestPayList(url)
-  expect([takePayListRequest(), takePayListRequest()]).toEqual([taken, undefined])
+  requestGuide('pay-list', url)
+  expect(takeGuideRequest('source')).toBeUndefined()
+  expect([takeGuideRequest('pay-list'), takeGuideRequest('pay-list')]).toEqual([taken, undefined])
 })
