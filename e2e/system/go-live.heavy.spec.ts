@@ -178,9 +178,29 @@ for (const kind of ['Ethereum', 'Polkadot'])
         await page.getByRole('option', { name: /^Owner/ }).click()
       }
       await expect(sheet.getByRole('list', { name: 'What you sign' })).toContainText('2 of 3 approvers')
+      await expect(sheet.getByRole('heading', { name: 'Who runs it' })).toBeHidden()
+      await expect(async () => {
+        const count = await sheet.getByRole('list', { name: 'Still at risk' }).getByRole('listitem').count()
+        const [badge = '0'] = await sheet.getByText(/^\d+ warnings?$/).allTextContents()
+        expect(Number.parseInt(badge, 10)).toBe(count)
+      }).toPass()
       await shot('sign')
       await click('Sign and deploy', 1)
-      await act(sheet.getByRole('link', { name: 'Open the deployment' }).click())
+    })
+
+    await test.step('the trial runs until its throwaway key closes it, and the live deployment stays', async () => {
+      const statusOf = async (url: string | null) => (await read(page, `deployments/${url?.split('/').at(-1)}`)).status
+      const trial = sheet.getByRole('region', { name: 'Trial' })
+      const live = sheet.getByRole('link', { name: 'Open the deployment' })
+      await expect(trial).toContainText('sending its messages until you close it')
+      expect(await statusOf(trialUrl)).toBe('running')
+      expect(await findSeriousViolations(page)).toEqual([])
+      await shot('trial')
+      // Closing the trial is optional, so it does not count as an action of going live.
+      await button('Close the trial', trial).click()
+      await expect(trial).toContainText('The trial is closed')
+      expect([await statusOf(trialUrl), await statusOf(await live.getAttribute('href'))]).toEqual(['closed', 'running'])
+      await act(live.click())
     })
 
     await test.step('the backup’s command empties the checklist', async () => {

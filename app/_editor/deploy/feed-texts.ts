@@ -6,8 +6,8 @@ export const feedTexts = {
   hint: 'Cannot be changed later',
   controller: (chain: string) => `Controller on ${chain}`,
   nobody: 'Nobody',
-  confirmNone: (chain: string) => `No controller on ${chain}`,
-  undecided: (chain: string) => `Enter a controller on ${chain}, or select “No controller”.`,
+  confirmNone: (chain: string) => `I accept that there is no controller on ${chain}`,
+  undecided: (chain: string) => `Enter a controller on ${chain}, or accept under “Before you sign” that there is none.`,
   controllerHelp:
     'This account can move the feed to another writer, with two days’ notice. It must be an account that you control on this chain.',
   ownerControls: 'While the owner is the controller, naming approvers later needs another controller, and so a new address.',

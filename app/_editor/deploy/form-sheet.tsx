@@ -26,7 +26,7 @@ import { ConsequenceCount, ConsequencesSection } from './consequences/consequenc
 import { explainUnconfirmed, listConsequences } from './consequences/list-consequences'
 import { ConsumerSection } from './consumer/consumer-section'
 import type { DeployForm, FormContext } from './deploy-form'
-import { GoLiveReview, GoLiveSheet } from './go-live/lazy'
+import { GoLiveSheet, ReviewSheet } from './go-live/lazy'
 import { stepToShow } from './go-live/required-step'
 import type { GoLive } from './go-live/use-go-live'
 import { operatorTexts } from './operator-texts'
@@ -178,10 +178,12 @@ export function FormSheet(props: FormSheetProps) {
     drafts.every(({ chain }) => chains.some((one) => one.id === chain && isTrialChain(one))),
   )
   const runBy = <RunBySection {...policy} context={context} directory={deploying.directory} />
+  const feedSettings = generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />
+  const substrateSettings = <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
   const chainSettings = (
     <>
-      {generation === 2 && <FeedSettingsSection {...policy} context={{ ...context, chains: forward }} />}
-      <SubstrateSection {...policy} chains={forward} isThrowaway={isThrowaway} />
+      {feedSettings}
+      {substrateSettings}
     </>
   )
   // In one column, the aside comes last, where the cost would need a scroll.
@@ -203,27 +205,102 @@ export function FormSheet(props: FormSheetProps) {
         onOpenChange={props.onOpenChange}
       />
     )
+  const frame = {
+    open: true,
+    onOpenChange: props.onOpenChange,
+    meta: content && usesDemoData(content, catalogue) ? <DemoDataBadge /> : undefined,
+    aside: (
+      <>
+        {!isOneColumn && costs}
+        <SignSection deploying={deploying} chains={chains} />
+      </>
+    ),
+    isLocked,
+    pinsAction: isOneColumn && isTall,
+    action: (
+      <DeployAction
+        deploying={deploying}
+        upgrade={upgrade !== undefined}
+        isTrial={isTrial}
+        isPending={purpose.waiting}
+        unconfirmed={explainUnconfirmed(consequences, form.confirmed)}
+      />
+    ),
+  }
+  const error = quoteProblem && <DeployError problem={quoteProblem} onRetry={deploying.refresh} />
+  const safe = quote?.safeGrants && !isSafeStale && <SafeSection grants={quote.safeGrants} />
+  const naming = asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />
+  const checks = (
+    <ChecksLine
+      graph={graph}
+      lastDryRun={keepsTerms ? undefined : lastDryRun}
+      dryRun={props.dryRun}
+      stress={stress}
+      onOpenStressTest={props.onOpenStressTest}
+      onBacktest={onBacktest && (() => onBacktest(deploying.quoteRequest))}
+    />
+  )
+  const reach = (
+    <>
+      {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
+      {settlements.length > 0 && (
+        <TargetsSection {...policy} graph={graph} settlements={settlements} chains={chains} isQuoted={isQuoted} problem={quoteProblem} />
+      )}
+      <FrequencySection graph={graph} />
+      <CallsSection graph={graph} payloads={lastDryRun.calls} />
+    </>
+  )
+  const timing = quote && isQuoted && <TimingSection timing={quote.timing} graph={graph} onEdit={props.onEdit} />
+  const watch = quote && <WatchSection quote={quote} />
+  const advanced = <AdvancedSection {...policy} context={context} settlements={settlements} revision={revision} />
+  if (goLive) {
+    // Only the section on timing explains the risks of a reorg and of a source that can be moved.
+    const isTimingRisky = quote !== undefined && (Boolean(quote.timing.bounds) || quote.timing.choices.length > 0)
+    return (
+      <ReviewSheet
+        goLive={goLive}
+        deploying={deploying}
+        context={context}
+        graph={graph}
+        name={name}
+        frame={frame}
+        diagnostics={diagnostics}
+        consequences={consequences}
+        stress={stress.test}
+        deployments={purpose.active}
+        onEdit={props.onEdit}
+        error={error}
+        terms={
+          <>
+            {safe}
+            {naming}
+            {isOneColumn && costs}
+            {reach}
+            {isTimingRisky && timing}
+            {substrateSettings}
+          </>
+        }
+        details={
+          <>
+            {checks}
+            {runBy}
+            {!isTimingRisky && timing}
+            {feedSettings}
+            {watch}
+            {advanced}
+          </>
+        }
+      />
+    )
+  }
   return (
     <Sheet
-      open
-      onOpenChange={props.onOpenChange}
+      {...frame}
       title={<span className="whitespace-normal break-words">{props.title}</span>}
-      meta={content && usesDemoData(content, catalogue) ? <DemoDataBadge /> : undefined}
       badge={<ConsequenceCount consequences={consequences} />}
       facts={
         <fieldset disabled={isLocked} className="contents">
-          {quoteProblem && <DeployError problem={quoteProblem} onRetry={deploying.refresh} />}
-          {goLive && (
-            <GoLiveReview
-              goLive={goLive}
-              deploying={deploying}
-              context={context}
-              graph={graph}
-              diagnostics={diagnostics}
-              deployments={purpose.active}
-              onEdit={props.onEdit}
-            />
-          )}
+          {error}
           {props.onContinueLive && (
             <SheetSection title={deployTexts.liveBegun.title}>
               <p className="mb-2 text-ink-2 text-xs">{deployTexts.liveBegun.text}</p>
@@ -243,9 +320,9 @@ export function FormSheet(props: FormSheetProps) {
             isRehearsing={upgrade !== undefined && rehearsal.status.state === 'running'}
           />
           {upgrade && refiltered && <NewPaymentsSection {...refiltered} />}
-          {quote?.safeGrants && !isSafeStale && <SafeSection grants={quote.safeGrants} />}
-          {!goLive && <PurposeSection purpose={purpose} chains={chains} feeds={quote?.change?.feeds} />}
-          {asksName && <NameSection name={props.typedName} onChange={props.onTypeName} />}
+          {safe}
+          <PurposeSection purpose={purpose} chains={chains} feeds={quote?.change?.feeds} />
+          {naming}
           {isReplacing && (
             <SheetSection title={operatorTexts.replace}>
               <p className="text-ink-2 text-xs">{operatorTexts.replaceHow}</p>
@@ -259,15 +336,8 @@ export function FormSheet(props: FormSheetProps) {
           {(isReplacing || focus === 'operators') && runBy}
           {focus === 'controller' && chainSettings}
           {focus === 'approvers' && <ApproversSection {...policy} context={context} />}
-          {!goLive && placeOfConsumer(form, context) === 'forward' && <ConsumerSection {...policy} />}
-          <ChecksLine
-            graph={graph}
-            lastDryRun={keepsTerms ? undefined : lastDryRun}
-            dryRun={props.dryRun}
-            stress={stress}
-            onOpenStressTest={props.onOpenStressTest}
-            onBacktest={onBacktest && (() => onBacktest(deploying.quoteRequest))}
-          />
+          {placeOfConsumer(form, context) === 'forward' && <ConsumerSection {...policy} />}
+          {checks}
           {isOneColumn && costs}
           {upgrade && <LazyRehearsalLine {...rehearsal} />}
           {quote?.change && (
@@ -278,42 +348,13 @@ export function FormSheet(props: FormSheetProps) {
             />
           )}
           {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
-          {compiled && <PermissionsSection compiled={compiled} quote={quote} chains={chains} />}
-          {settlements.length > 0 && (
-            <TargetsSection
-              {...policy}
-              graph={graph}
-              settlements={settlements}
-              chains={chains}
-              isQuoted={isQuoted}
-              problem={quoteProblem}
-            />
-          )}
-          <FrequencySection graph={graph} />
-          <CallsSection graph={graph} payloads={lastDryRun.calls} />
+          {reach}
           {!isReplacing && focus !== 'operators' && runBy}
-          {quote && isQuoted && <TimingSection timing={quote.timing} graph={graph} onEdit={props.onEdit} />}
+          {timing}
           {focus !== 'controller' && chainSettings}
-          {quote && <WatchSection quote={quote} />}
-          <AdvancedSection {...policy} context={context} settlements={settlements} revision={revision} />
+          {watch}
+          {advanced}
         </fieldset>
-      }
-      aside={
-        <>
-          {!isOneColumn && costs}
-          <SignSection deploying={deploying} chains={chains} />
-        </>
-      }
-      isLocked={isLocked}
-      pinsAction={isOneColumn && isTall}
-      action={
-        <DeployAction
-          deploying={deploying}
-          upgrade={upgrade !== undefined}
-          isTrial={isTrial}
-          isPending={purpose.waiting}
-          unconfirmed={explainUnconfirmed(consequences, form.confirmed)}
-        />
       }
     />
   )

@@ -27,7 +27,8 @@ export function ConsequenceCount({ consequences }: { consequences: readonly Cons
   return <Badge tone={consequences.some(({ harm }) => isSevere(harm)) ? 'bad' : 'warn'}>{deployTexts.warnings(consequences.length)}</Badge>
 }
 
-interface Editing extends Omit<PolicyProps, 'quote'> {
+/** What a consequence’s checkbox and its fix change. */
+export interface Editing extends Omit<PolicyProps, 'quote'> {
   graph: Graph
   onEdit?: ((graph: Graph) => void) | undefined
 }
@@ -72,11 +73,11 @@ export function ConsequencesSection({
             <ul aria-label={HARM_TITLES[harm]} className="divide-y divide-line">
               {groupRepeats(items).map(({ first, repeats }) => (
                 <li key={consequenceKey(first)} className="py-2 first:pt-1">
-                  <Item {...editing} consequence={first} mayFold={consequences.length > MAX_UNFOLDED} />
+                  <ConsequenceItem {...editing} consequence={first} mayFold={consequences.length > MAX_UNFOLDED} />
                   {repeats.length > 0 && (
                     <Folded summary={texts.repeats(repeats.length)}>
                       {repeats.map((repeat) => (
-                        <Item key={consequenceKey(repeat)} {...editing} consequence={repeat} mayFold={false} />
+                        <ConsequenceItem key={consequenceKey(repeat)} {...editing} consequence={repeat} mayFold={false} />
                       ))}
                     </Folded>
                   )}
@@ -91,7 +92,8 @@ export function ConsequencesSection({
   )
 }
 
-function Item({ consequence, mayFold, ...editing }: Editing & { consequence: Consequence; mayFold: boolean }) {
+/** A consequence with its explanation, its fix and its checkbox. With `mayFold`, one that needs no confirmation takes one line. */
+export function ConsequenceItem({ consequence, mayFold, ...editing }: Editing & { consequence: Consequence; mayFold: boolean }) {
   const { harm, result, cause, remedy, code } = consequence
   const { form, change } = editing
   const confirmation = confirmationOf(consequence)

@@ -43,7 +43,7 @@ export const consequenceTexts = {
     remedy: 'Ask an admin to set one.',
   }),
   remedies: {
-    no_controller: 'Enter a controller below. Adding one later changes the address.',
-    short_history: 'Say below what will read the feed, or choose Full history. Changing that later changes the address.',
+    no_controller: 'Enter a controller now. Adding one later changes the address.',
+    short_history: 'Say what will read the feed, or choose Full history. Changing that later changes the address.',
   },
 } as const

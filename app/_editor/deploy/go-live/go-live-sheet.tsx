@@ -1,17 +1,12 @@
 'use client'
 import type { ComponentType } from 'react'
-import type { DeploymentSummary } from '@/app/_schemas'
-import { Button } from '@/app/_ui/controls/button'
-import { TextLink } from '@/app/_ui/controls/text-link'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
-import { ToneText } from '@/app/_ui/display/tone-text'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import { AlertsStep } from './alerts-step'
 import { STEPS, type StepId } from './answers'
 import { ChainStep } from './chain-step'
 import { GasStep } from './gas-step'
-import { OutdatedBricks, type OutdatedBricksProps } from './outdated-bricks'
 import { OwnerStep } from './owner-step'
 import { stepToShow } from './required-step'
 import type { StepProps } from './step-form'
@@ -20,7 +15,6 @@ import { goLiveTexts as texts } from './texts'
 import { useSteps } from './use-steps'
 
 type Question = Exclude<StepId, 'sign'>
-type Shared = Pick<StepProps, 'goLive' | 'deploying' | 'context'>
 
 const COMPONENTS: Record<Question, ComponentType<StepProps>> = {
   owner: OwnerStep,
@@ -32,13 +26,13 @@ const COMPONENTS: Record<Question, ComponentType<StepProps>> = {
   gas: GasStep,
 }
 
-interface GoLiveSheetProps extends Shared, Pick<StepProps, 'graph' | 'content' | 'onEdit'> {
+interface GoLiveSheetProps extends Omit<StepProps, 'open' | 'onNext'> {
   step: Question
   name: string
   onOpenChange: (open: boolean) => void
 }
 
-/** The questions of Go live, one at a time. The deploy sheet is its last step. */
+/** The questions of Go live, one at a time. The review sheet is its last step. */
 export function GoLiveSheet({ step, name, onOpenChange, ...props }: GoLiveSheetProps) {
   const { goLive, deploying, context } = props
   const steps = useSteps(deploying, context)
@@ -83,44 +77,5 @@ export function GoLiveSheet({ step, name, onOpenChange, ...props }: GoLiveSheetP
         </SheetSection>
       }
     />
-  )
-}
-
-/** Heads the last step: the way back to each question, what is still open, and a deployment that an earlier signature may have created. */
-export function GoLiveReview(props: Shared & OutdatedBricksProps & { deployments: readonly DeploymentSummary[] }) {
-  const { goLive, deploying, context, deployments } = props
-  const steps = useSteps(deploying, context).filter(({ id }) => id !== 'sign')
-  const open = steps.flatMap((step) => step.open)
-  const targets = Object.values(deploying.form.targets).flat()
-  const chains = context.chains.filter(({ id }) => targets.some(({ chain }) => chain === id))
-  return (
-    <SheetSection title={texts.steps}>
-      <div className="flex flex-col gap-2 text-xs [overflow-wrap:anywhere]">
-        <div className="flex flex-wrap gap-1">
-          {steps.map(({ id }) => (
-            <Button key={id} size="sm" onClick={() => goLive.update({ step: id })}>
-              {texts.titles[id]}
-            </Button>
-          ))}
-        </div>
-        {open.map((message) => (
-          <ToneText key={message} tone="warn">
-            {message}
-          </ToneText>
-        ))}
-        {open.length > 0 && <p className="text-ink-2">{texts.openAtSigning}</p>}
-        <OutdatedBricks {...props} />
-        {deployments.map(({ id, chains: evm, substrateChains = [] }) => {
-          const chain = chains.find((one) => [...evm, ...substrateChains].includes(one.id))
-          return (
-            chain && (
-              <ToneText key={id} tone="bad">
-                {texts.alreadyLive(chain.name)} <TextLink href={`/deployments/${id}`}>{texts.openExisting}</TextLink>
-              </ToneText>
-            )
-          )
-        })}
-      </div>
-    </SheetSection>
   )
 }

@@ -7,7 +7,7 @@ import { useSteps } from './use-steps'
 const chain = { ...localChain, id: 'eip155:8453', name: 'Base' }
 const to = (contract) => ({ targets: { write: [{ chain: chain.id, contract }] } })
 
-async function openIn(step, fields, { balanceWei = '1000', budgets = [{ of: null, weiPerDay: '1' }], substrate } = {}) {
+async function openIn(step, fields, { balanceWei = '1000', budgets = [{ of: null, weiPerDay: '1' }], substrate, shown } = {}) {
   const listChains = substrate
     ? { chains: [], substrateChains: [{ ...chain, ...substrate }] }
     : { chains: [{ ...chain, relayer: { targetWei: '1000', balanceWei } }], substrateChains: [] }
@@ -15,7 +15,7 @@ async function openIn(step, fields, { balanceWei = '1000', budgets = [{ of: null
   const form = formOf({ ...to('feed'), signer: addressOfByte(7), ...fields })
   const quote = { costs: [{ chain: chain.id, weiPerFirstWrite: '0' }] }
   const deploying = { form, quote, directory: {}, awaitedApprovers: [], settlements: [{ feed: {} }], generation: 2 }
-  const steps = await mountHook(() => useSteps(deploying, { chains: [chain] }))
+  const steps = await mountHook(() => useSteps(deploying, { chains: [chain] }, shown))
   return steps.current.find(({ id }) => id === step)?.open
 }
 
@@ -44,4 +44,16 @@ test('a feed without a controller keeps the approvers’ step open', async () =>
   const openWith = (controller) => openIn('approvers', { chains: { [chain.id]: { controller } } })
   const controlled = await openWith(addressOfByte(1))
   expect(await openWith('')).toHaveLength(controlled.length + 1)
+})
+
+test.each([
+  [chain.id, 0],
+  ['eip155:1', 1],
+])('a missing controller is not repeated beside the warning for its own chain: %s', async (warned, count) => {
+  const open = await openIn(
+    'approvers',
+    { chains: { [chain.id]: { controller: '' } } },
+    { shown: [{ code: 'no_controller', chain: warned }] },
+  )
+  expect(open.filter((message) => message.includes('no controller'))).toHaveLength(count)
 })

@@ -1,4 +1,5 @@
 import { zeroAddress } from 'viem'
+import type { DeploymentWarning } from '@/app/_schemas'
 import { checkAlerts, checkApproversItem, checkBudget, checkController, checkMonitor, checkOperators } from '@/engine/core'
 import { placeOfConsumer } from '../advanced/fold'
 import { typedAddresses } from '../approvers/read-approvers'
@@ -18,8 +19,11 @@ export interface Step {
 const messagesOf = (...checks: { findings: { message: string }[] }[]) =>
   checks.flatMap(({ findings }) => findings.map((one) => one.message))
 
-/** Lists the steps that apply to the workflow. The checklist’s own checks judge the answers, so the two cannot disagree. */
-export function useSteps(deploying: Deploying, context: FormContext): Step[] {
+/**
+ * Lists the steps that apply to the workflow. The checklist’s own checks judge the answers, so the two cannot disagree. A missing controller
+ * is left out if one of the warnings that are `shown` beside the steps says so already.
+ */
+export function useSteps(deploying: Deploying, context: FormContext, shown: readonly DeploymentWarning[] = []): Step[] {
   const { form, account, directory, awaitedApprovers, settlements, generation } = deploying
   const { channel, safeguards } = useAlertFacts(account?.owner)
   const gas = useGasFacts(deploying)
@@ -31,7 +35,8 @@ export function useSteps(deploying: Deploying, context: FormContext): Step[] {
     read.ok && read.approvers ? { ...read.approvers, count: typedAddresses(form).length, unconfirmed: awaitedApprovers } : null
   const destinations = readDestinations(form, context)
   const needsController = settlements.some(({ feed, answer }) => feed || answer?.contract === 'requests')
-  const controlled = (needsController && destinations.ok ? gas : []).map(({ chain }) => {
+  const unwarned = gas.filter(({ chain: { id } }) => !shown.some(({ code, chain }) => code === 'no_controller' && chain === id))
+  const controlled = (needsController && destinations.ok ? unwarned : []).map(({ chain }) => {
     const controller = destinations.ok && destinations.terms.chains?.[chain.id]?.controller
     return { ...chain, controllers: [generation === 1 ? 'unsupported' : controller === zeroAddress ? 'none' : 'set'] as const }
   })

@@ -26,17 +26,17 @@ import { deployTexts } from '../texts'
 import type { Deploying } from '../use-deploy'
 import { Done } from './done'
 
-/** What will be signed, or what it still needs. Renders nothing until an account is chosen. */
+/** What will be signed. Renders nothing until the act is complete, and the sign button says what it still needs. */
 export function SignSection({ deploying, chains }: { deploying: Deploying; chains: readonly OfferedChain[] }) {
-  const { account, act, missing, willStartRun, approversInForce } = deploying
-  if (!account) return null
-  const targets = act && 'terms' in act ? Object.values(act.terms.targets).flat() : []
+  const { account, act, willStartRun, approversInForce } = deploying
+  if (!account || !act) return null
+  const targets = 'terms' in act ? Object.values(act.terms.targets).flat() : []
   const ownNote = targets.some(({ contract }) => contract === 'safe') ? deployTexts.signNoteSafe : deployTexts.signNote
   const signNote = approversInForce ? proposalTexts.note(approversInForce) : ownNote
   const note = willStartRun ? `${signNote} ${deployTexts.signFirstRun}` : signNote
   return (
     <SheetSection title={signTexts.title}>
-      {act ? <SignedText act={act} chains={chains} note={note} /> : <p className="text-ink-3 text-xs">{missing}</p>}
+      <SignedText act={act} chains={chains} note={note} />
     </SheetSection>
   )
 }
@@ -65,6 +65,7 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
   const busy = stage.phase === 'signing' || stage.phase === 'sending'
   const problem = stage.phase === 'failed' ? stage.problem : undefined
   const suggestsThrowaway = local && isTrial && !hasWallet(wallet)
+  const blocker = missing ?? unconfirmed
   const revokedAccount = account && wallet.isGone ? account : undefined
   return (
     <>
@@ -105,6 +106,12 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending, unconfirm
                 {signTexts.throwawayOwner}
               </ToneText>
             ))}
+          {/* It stands above the button, which therefore never moves. Screen readers get it as the button’s description. */}
+          {blocker && !revokedAccount && (
+            <p aria-hidden="true" className="text-center text-ink-2 text-xs [overflow-wrap:anywhere]">
+              {blocker}
+            </p>
+          )}
           <Button
             variant="primary"
             size="lg"

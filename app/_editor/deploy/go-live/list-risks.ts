@@ -1,0 +1,59 @@
+import type { DeploymentSummary } from '@/app/_schemas'
+import type { Consequence } from '@/engine/analysis/consequences'
+import { isSevere } from '@/engine/core'
+import type { StressState } from '../../stress/use-stress-test'
+import type { OfferedChain } from '../chain-terms'
+import { describeStress } from '../checks/stress-check'
+import { checkTexts } from '../checks/texts'
+import { confirmationOf } from '../consequences/list-consequences'
+import type { StepId } from './answers'
+import { goLiveTexts as texts } from './texts'
+import type { Step } from './use-steps'
+
+/** One line of Go live’s last sheet. */
+export interface Risk extends Consequence {
+  /** The step in which it can be resolved. */
+  step?: StepId | undefined
+  /** The deployment that already writes to the same chain. */
+  existing?: string
+}
+
+const STEP_OF_CODE: Readonly<Record<string, StepId>> = { no_controller: 'approvers' }
+
+interface RiskFacts {
+  consequences: readonly Consequence[]
+  /** Undefined while the stress test waits to be started. */
+  stress: StressState | undefined
+  steps: readonly Step[]
+  /** The workflow’s deployments that are not closed. */
+  deployments: readonly DeploymentSummary[]
+  /** The chains that the new deployment writes to. */
+  chains: readonly OfferedChain[]
+}
+
+/** Lists everything that is still at risk: what must be accepted, a second deployment on a chain, other warnings, and open steps. */
+export function listRisks({ consequences, stress, steps, deployments, chains }: RiskFacts): Risk[] {
+  const warnings = consequences.map((one): Risk => ({ ...one, step: STEP_OF_CODE[one.code ?? ''] }))
+  const duplicates = deployments.flatMap(({ id, chains: evm, substrateChains = [] }): Risk[] => {
+    const chain = chains.find((one) => [...evm, ...substrateChains].includes(one.id))
+    return chain ? [{ harm: 'other', result: texts.alreadyLive(chain.name), existing: id }] : []
+  })
+  const open = steps.flatMap(({ id, open }) => open.map((result): Risk => ({ harm: 'other', result, step: id })))
+  return [
+    ...warnings.filter(confirmationOf),
+    ...duplicates,
+    ...warnings.filter((one) => !confirmationOf(one)),
+    ...listStressWarning(stress),
+    ...open,
+  ]
+}
+
+/** The checks are folded, so a stress test’s warning gets a line. Bad data that gets through is already among the consequences. */
+function listStressWarning(stress: StressState | undefined): Risk[] {
+  if (!stress || (stress.state === 'done' && stress.result.verdict === 'reached')) return []
+  const { tone, status, note } = describeStress(stress, false)
+  return tone === 'warn' ? [{ harm: 'data', result: `${checkTexts.stress(status)}.`, cause: note }] : []
+}
+
+/** Whether a risk is shown in red. */
+export const isGrave = ({ harm, existing }: Risk): boolean => isSevere(harm) || existing !== undefined
