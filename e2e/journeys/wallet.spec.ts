@@ -224,7 +224,7 @@ test('a new version is signed only once its abandoned feed is accepted, and the 
   await page.getByRole('button', { name: /^Account Mover/ }).click()
   await page.getByRole('menuitem', { name: /^Stranger/ }).click()
   await expect(pause).toHaveAttribute('aria-disabled', 'true')
-  await expect(page.getByRole('link', { name: 'Admin page' })).toBeVisible()
+  await expect(page.getByText(/^Connect the owner’s wallet/).getByRole('link', { name: 'Admin page' })).toBeVisible()
   await page.getByRole('button', { name: /^Account Stranger/ }).click()
   await page.getByRole('menuitem', { name: /^Mover/ }).click()
   await pause.click()

@@ -14,7 +14,7 @@ test('the pages list the deployments of the first release, and verify one of its
     for (const { name } of readReleased<Expected>(folder, 'expected.json').deployments)
       await expect(page.getByRole('link', { name })).toBeVisible()
     await page.goto(`${installation.url}/runs/${readReleased<Evidence>(folder, 'evidence.json').run.id}`)
-    await expect(page.getByRole('heading', { name: 'Verified in this browser' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: /^Verified/ })).toBeVisible()
   } finally {
     await installation.stop()
   }

@@ -28,6 +28,8 @@ type Action = Exclude<OwnerAct['action'], 'deploy' | 'upgrade' | 'transfer' | 'r
 
 type ActFields = { catchUp?: true; values?: TypedValue[] }
 
+const WALLET_OWNER_LEAD = 'Connect the owner’s wallet to use these buttons. Without it, pause or close this deployment on the'
+
 const ValuesDialog = lazyComponent(async () => (await import('./actions/values-dialog')).ValuesDialog, { rare: true })
 const RoundsDialog = lazyComponent(async () => (await import('./rounds/rounds-dialog')).RoundsDialog, { rare: true })
 const NewOwnerHint = lazyComponent(async () => (await import('./approvers/new-owner')).NewOwnerHint, { rare: true })
@@ -121,9 +123,9 @@ export function DeploymentActions({ deployment, onDone }: { deployment: Deployme
       </div>
       {isSigning && account?.source !== THROWAWAY && <WalletWait onCancel={walletRequest.cancel} />}
       {approvers && account && account.owner !== owner && <NewOwnerHint deployment={deployment} account={account} approvers={approvers} />}
-      {isLocal && deployment.hasThrowawayOwner && !(approvers && account) && account?.owner !== owner && (
+      {isLocal && !(approvers && account) && account?.owner !== owner && (
         <p className="max-w-72 text-2xs text-ink-3">
-          <LostKeyHint lead={deployTexts.lostKey.lost} />
+          <LostKeyHint lead={deployment.hasThrowawayOwner ? deployTexts.lostKey.lost : WALLET_OWNER_LEAD} />
         </p>
       )}
       <Dialog

@@ -82,12 +82,7 @@ export function GalleryData() {
         </div>
       </Card>
       <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_var(--size-facts)]">
-        <Card
-          title="Committee"
-          hint="5 of 7 must agree, 2 may fail"
-          end={<ToneText tone="ok">6 valid signatures</ToneText>}
-          flush
-        >
+        <Card title="Committee" hint="5 of 7 must agree, 2 may fail" end={<ToneText tone="ok">6 valid signatures</ToneText>} flush>
           <Table
             caption="Committee"
             rows={ROWS}

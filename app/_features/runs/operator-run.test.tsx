@@ -33,7 +33,7 @@ test('a run of operators names and links them in the committee, the picture and 
   expect(html).toContain('Fay, outlier, excluded')
   expect(textOf(html)).toContain('Gusno response')
   const link = `<a [^>]*href="/operators/${sampleAddress(0)}"[^>]*>Ada</a>`
-  for (const place of ['Observation from ', '<span class="truncate">', '<td[^>]*><span[^>]*><span[^>]*></span>'])
+  for (const place of ['Observation from ', '<span title="Ada" class="truncate">', '<td[^>]*><span[^>]*><span[^>]*></span>'])
     expect(html).toMatch(new RegExp(place + link))
   expect(html).not.toMatch(SIMULATED)
   expect(html).not.toContain('/network/')
@@ -81,8 +81,7 @@ test('a run that waits while it is due says why', () => {
 test('a run that is refused before it has a committee says why, and offers the editor but no evidence', () => {
   const data = { end: 'refused', reason: 'Cleo and Dev did not sign.', code: 'set_unvouched', remedy: 'Ask those operators.' } as const
   const html = render({ ...run, status: 'refused' }, [...due, { seq: 2, runId: hash, at: 0, type: 'run.ended', data }])
-  for (const text of [data.reason, data.code, data.remedy, runTexts.toEditor])
-    expect(html).toContain(text)
+  for (const text of [data.reason, data.code, data.remedy, runTexts.toEditor]) expect(html).toContain(text)
   for (const text of ['evidence.json', runTexts.verified.label, operatorTexts.pending]) expect(html).not.toContain(text)
   expect(html).not.toMatch(SIMULATED)
 })

@@ -35,7 +35,7 @@ const failed = followedBy(
 
 test('a run that waits for its upload says so, and not that it writes nothing', () => {
   const html = render(waiting, retrying)
-  for (const text of ['Waiting for the upload.', 'no transaction yet', 'until the upload below has succeeded']) expect(html).toContain(text)
+  for (const text of ['Waiting for the upload.', 'no transaction yet', 'until the upload has succeeded']) expect(html).toContain(text)
   for (const text of ['Not final yet', 'does not write to a chain', 'Retrying a message']) expect(html).not.toContain(text)
 })
 
@@ -47,7 +47,7 @@ test('an upload that does not come first is not given as the reason for a wait',
 
 test('a run that failed by its upload blames the upload', () => {
   const html = render({ ...waiting, status: 'failed', effects: [{ ...upload, status: 'failed' }] }, failed)
-  for (const text of ['>the upload failed<', 'because the upload below failed']) expect(html).toContain(text)
+  for (const text of ['>the upload failed<', 'because the upload failed']) expect(html).toContain(text)
 })
 
 test('only an upload that held the reports back expires with them', () => {

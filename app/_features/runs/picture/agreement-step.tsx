@@ -89,7 +89,13 @@ function Value({ ports, format }: { ports: Ports | undefined; format: PortFormat
       {/* The size follows the column’s width, so that a price stays on one line. */}
       <div className="@container">
         <p data-agreed="" className="@max-[13rem]:[--text-2xl:1.75rem]">
-          {number ? <NumberValue large {...number} /> : <span title={text} className={cx('line-clamp-6', largeValueClass(text))}>{text}</span>}
+          {number ? (
+            <NumberValue large {...number} />
+          ) : (
+            <span title={text} className={cx('line-clamp-6', largeValueClass(text))}>
+              {text}
+            </span>
+          )}
         </p>
       </div>
       {structure && (

@@ -49,7 +49,9 @@ export function ChainStep({ run, view, chains, substrateChains }: Props) {
 }
 
 const sparedSummaryOf = ({ status }: RunView): string =>
-  status.kind === 'ended' && ['refused', 'failed', 'cancelled'].includes(status.end) ? pictureTexts.chain.notReached : pictureTexts.chain.nothingDue
+  status.kind === 'ended' && ['refused', 'failed', 'cancelled'].includes(status.end)
+    ? pictureTexts.chain.notReached
+    : pictureTexts.chain.nothingDue
 
 /** The value that the only feed of a skipped run had, with which the run compared its own. */
 function KeptValue({ view: { status, agreement } }: { view: RunView }) {
