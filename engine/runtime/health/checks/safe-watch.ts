@@ -43,16 +43,21 @@ async function checkExcesses(deps: HealthDeps, watch: SafeWatch, { activity, pre
 }
 
 /** The texts of what `phat deployments safe` finds, by the start of the finding’s key. An earlier committee is part of every handover. */
-const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy'>> = {
+const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy' | 'recovery'>> = {
   forwarder: { headline: 'This deployment’s forwarder is an owner or a module of the Safe.' },
   module: { headline: 'A contract that this deployment calls is a module of the Safe.' },
-  approval: { headline: 'The Safe has a token approval that no allowance limits.', remedy: 'Have its signers set the approval to zero.' },
+  approval: {
+    headline: 'The Safe has a token approval that no allowance limits.',
+    remedy: 'Have its signers set the approval to zero.',
+    recovery: 'The Safe no longer has that token approval.',
+  },
   allowance: { headline: 'The Safe still allows a token that this version does not pay.' },
   wider: { headline: 'The Safe has granted a larger allowance than the workflow sets.' },
   left: {
     headline: 'The Safe still grants a job that this deployment no longer uses.',
     harm: 'A dishonest quorum could still spend its allowance.',
     remedy: 'Have its signers revoke that job.',
+    recovery: 'The Safe no longer grants the unused job.',
   },
   decimals: { headline: 'A token has other decimals than the workflow sets.', harm: 'Every amount and the allowance are wrong.' },
   'signers foreign': {
