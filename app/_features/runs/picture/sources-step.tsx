@@ -21,6 +21,7 @@ interface Props {
 /** Each source with its value, or the word for why it gave none. */
 export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
   const [showsAll, setShowsAll] = useState(false)
+  const isLong = sources.length > MAX_ROWS
   const shown = showsAll ? sources : sources.slice(0, MAX_ROWS)
   const names = new Map(Object.entries(brickNames))
   const usableCount = sources.filter(({ state }) => state === 'ok').length
@@ -36,7 +37,7 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
       className="xl:mr-10 xl:flex-[22]"
     >
       {/* The space above equals the caption below, which keeps the list on the picture’s axis. */}
-      <div className="relative xl:mt-12">
+      <div className={cx('relative', isLong ? 'xl:mt-12' : 'xl:mt-6')}>
         <ul className="grid auto-rows-fr">
           {shown.map((source) => (
             <Source
@@ -49,8 +50,8 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
         </ul>
         <Strands side="right" rows={shown.map(({ state }) => STRANDS[state])} className="w-10" />
       </div>
-      <div className="px-1 text-2xs text-ink-3 xl:h-12">
-        {sources.length > MAX_ROWS && (
+      <div className={cx('px-1 text-2xs text-ink-3', isLong ? 'xl:h-12' : 'xl:h-6')}>
+        {isLong && (
           <button
             type="button"
             aria-expanded={showsAll}
