@@ -78,6 +78,7 @@ export const workflowTexts = {
   unsharedTitle: 'No workflows yet',
   unsharedText: 'You are a viewer. Your team’s workflows will appear here.',
   bin: {
+    link: 'Deleted',
     title: 'Deleted workflows',
     lead: 'You can restore a workflow for 30 days. Its deployments keep running.',
     name: 'Name',

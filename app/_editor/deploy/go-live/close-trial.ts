@@ -21,7 +21,11 @@ export function listTrials(deployments: readonly DeploymentSummary[], chains: re
  * trial. Without it, this browser’s throwaway key signs, so that the live deployment’s owner stays selected.
  * @throws {Fault} of the wallet, or a problem of the API.
  */
-export async function closeTrial(id: string, account: WalletAccount | undefined, signal: AbortSignal): Promise<SentAct<unknown>> {
+export async function closeTrial(
+  id: DeploymentSummary['id'],
+  account: WalletAccount | undefined,
+  signal: AbortSignal,
+): Promise<SentAct<unknown>> {
   const { name, owner, instance, approvers } = await callApi(routes.getDeployment, { params: { id } })
   const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
   const action = 'close' as const
