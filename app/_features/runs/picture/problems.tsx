@@ -54,9 +54,11 @@ function sourceProblemsOf({ id, role, sources = [] }: Run, chains: NamedChains):
     const { node, entry, name, state, code, message } = source
     // The page’s header has the same link for the only source.
     const href = compareHrefOf(role === 'viewer' || sources.length === 1 ? undefined : id, source)
+    // A request’s error starts with its host, which is also the source’s name.
+    const reason = message?.startsWith(`${name} `) ? message.slice(name.length + 1) : message
     const text = (
       <>
-        <span className="mr-1">{message ?? pictureTexts.sources.states[state]}</span>{' '}
+        <span className="mr-1">{reason ?? pictureTexts.sources.states[state]}</span>{' '}
         {code && (
           <TextLink href={docsHref(code)} className="figures mr-1 font-normal text-2xs underline">
             {code}

@@ -30,7 +30,7 @@ export const pictureTexts = {
   agreement: { title: 'Agreement', raw: 'Show the value' },
   chain: {
     title: 'Chain',
-    unchanged: 'The feed keeps',
+    unchanged: 'The feed kept',
     nothingDue: 'Nothing to write',
     notReached: 'Not reached',
     nothingSent: 'This run sent nothing.',

@@ -19,7 +19,7 @@ import { rangeOf, type WorkerRow, workerRowsOf } from './worker-rows'
 const texts = pictureTexts.workers
 const heads = runTexts.committee
 const MAX_ROOMY_ROWS = 10
-const STRANDS: Partial<Record<WorkerState, Strand>> = { in: 'counted', heard: 'plain', out: 'cut', waiting: 'idle' }
+const STRANDS: Partial<Record<WorkerState, Strand>> = { in: 'counted', heard: 'plain', out: 'cut' }
 const MARKS: Partial<Record<MemberView['sight']['state'], string>> = { outlier: texts.outlier, left: texts.late }
 const COLOURS: Partial<Record<WorkerState, string>> = { out: 'bg-bad-soft text-bad', late: 'text-warn', none: 'text-warn' }
 
@@ -66,9 +66,9 @@ export function WorkersStep({ view, brick, format, limit, checks, hasOperators }
         <table aria-label={title} className="w-full table-fixed text-xs">
           <thead>
             <tr className={cx(height, 'text-2xs text-ink-3 *:font-medium')}>
-              <th className="w-[44%] pl-3 text-left sm:w-[37%]">{hasOperators ? operatorTexts.column : heads.worker}</th>
+              <th className="w-[42%] pl-3 text-left sm:w-[37%]">{hasOperators ? operatorTexts.column : heads.worker}</th>
               <th className={cx('text-right', !plot && 'pr-3')}>{heads.observed(undefined)}</th>
-              {plot && <th className="w-[26%] pr-3 text-right sm:w-[39%]">{heads.off}</th>}
+              {plot && <th className="w-[28%] pr-3 text-right sm:w-[39%]">{heads.off}</th>}
             </tr>
           </thead>
           <tbody>
@@ -85,7 +85,7 @@ export function WorkersStep({ view, brick, format, limit, checks, hasOperators }
         </table>
         {plot && <PlotLegend className={height} limit={limit} centre={centreOf(view, brick)} />}
       </div>
-      <Strands side="right" rows={strandsOf(({ state }) => STRANDS[state])} className="w-18" />
+      <Strands side="right" rows={strandsOf(({ state }) => STRANDS[state] ?? 'idle')} className="w-18" />
     </Step>
   )
 }
