@@ -30,4 +30,4 @@ test('a trial clears providers whose numbers take many probes to find in large r
   await run(http.request)
   const context = { bundle, catalogue, nowMs: NOW_MS, targets: targetsOf(graph, bundle), trigger: undefined }
   expect(await trySources(context, exchanges)).toEqual({ deciding: [], untried: [] })
-})
+}, 300_000)

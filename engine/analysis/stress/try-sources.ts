@@ -5,7 +5,7 @@ import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import { ancestorsOf } from '../dry-run/dry-stage'
 import { findDecidingProviders } from './moves/deciding-sources'
 import { originOf, uncheckedProvidersOf } from './one-source'
-import { caseLimit, findTargets } from './plan-cases'
+import { findTargets, MAX_CASES } from './plan-cases'
 import { type BundleContext, createBundleRunner } from './runner'
 import { groupSources, isAnswered, recordReplies, replay, type Scenario } from './sources'
 
@@ -35,7 +35,8 @@ export async function trySources(context: BundleContext, exchanges: readonly Exc
     const hasValues = clean.failure === undefined && Object.values(clean.agreed).every((ports) => Object.keys(ports).length > 0)
     const sources = hasValues ? groupSources(replies, runner, catalogue).filter(({ requests }) => requests.some(isAnswered)) : []
     const run = (scenario: Scenario) => runner.run(replay(replies, scenario))
-    const { targets, limited } = await findTargets(sources, run, { limit: caseLimit(sources), nowMs, readersOf: () => [] })
+    // Large responses do not lower the limit as they do in a stress test, or their trial could never be complete.
+    const { targets, limited } = await findTargets(sources, run, { limit: MAX_CASES, nowMs, readersOf: () => [] })
     deciding.push(...(await findDecidingProviders(runner, replies, targets, known.deciding)))
     untried.push(
       ...known.untried.filter(
