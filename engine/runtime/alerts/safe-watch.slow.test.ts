@@ -21,7 +21,7 @@ const hook = await startLoopback(async (request, response) => {
   messages.push((await json(request)).message)
   response.end('{}')
 })
-const payments = await openPayments()
+const payments = await openPayments([hook.host])
 const { clock: engineClock } = payments.coordinator.deps
 const http = createHttp({ clock: engineClock, allow: () => true })
 let skippedMs = 0
@@ -30,23 +30,24 @@ const deps = { ...payments.coordinator.deps, clock, http, secrets: secretVault((
 afterAll(() => Promise.all([payments.close(), hook.close(), http.close()]))
 
 const GRACE_MS = 600_000
+/** Longer than a review of one job is cached. */
+const CACHE_MS = 300_000
 
 /** Deploys a job that approves a vault, and has a new Safe grant it. */
 async function deployGranted() {
-  skippedMs = 0
   const safe = await openSafe(payments.url)
   const settings = depositSettings({ safe: safe.address, token: safe.token, vault: safe.vault })
   const job = await payments.deploy(safe, manualCallsGraph(settings, { amount: '5' }), [])
   await job.setUp()
   const [{ owner }] = await deps.store.watched([job.queue.id])
-  await alertCases(deps, deps.secrets).putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await alertCases(deps, deps.secrets).putDestination(owner, job.queue.id, { channel: 'webhook', url: hook.origin })
   const approve = (amount: bigint) =>
     safe.exec({ to: safe.token, data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [safe.vault, amount] }) })
   return { ...job, safe, approve, id: job.queue.id, revoke: () => safe.revoke(job.account.job) }
 }
 
 /** Scans as a new engine, `afterMs` later. Returns the messages about a deployment’s Safe, and whether any Safe was read. */
-async function scan(id: Hex, afterMs = 0) {
+async function scan(id: Hex, afterMs = CACHE_MS) {
   skippedMs += afterMs
   messages.length = 0
   const reads = vi.spyOn(chainOf(deps, CHAIN), 'tryCall').mockClear()
@@ -60,7 +61,7 @@ test('a deployment that was closed before any scan is watched until nothing is l
   const { id, queue, approve, revoke } = await deployGranted()
   await approve(5n)
   await queue.act('close')
-  expect((await scan(id)).told, 'its signers get time').toEqual([])
+  expect((await scan(id, 0)).told, 'its signers get time').toEqual([])
   expect(await shownOf(id)).toEqual(['safe_too_wide', 'safe_too_wide'])
   expect((await scan(id, GRACE_MS)).told).toEqual(containing('token approval', 'still grants a job'))
   await revoke()
@@ -70,8 +71,8 @@ test('a deployment that was closed before any scan is watched until nothing is l
   expect(await shownOf(id)).toEqual([])
 
   const readsAfter = async (afterMs: number) => (await scan(id, afterMs)).wasRead
-  const reads = [await readsAfter(0), await readsAfter(0), await readsAfter(CONFIRM_CLEAR_MS), await readsAfter(CONFIRM_CLEAR_MS)]
-  expect(reads).toEqual([true, false, true, false])
+  const reads = [await readsAfter(CACHE_MS), await readsAfter(CACHE_MS), await readsAfter(CONFIRM_CLEAR_MS)]
+  expect([...reads, await readsAfter(CONFIRM_CLEAR_MS)]).toEqual([true, false, true, false])
 
   await approve(5n)
   await payments.query('update instance set restore = $1', [{ backupMs: 0, restoredMs: clock.nowMs(), state: 'confirmed' }])
