@@ -33,6 +33,7 @@ test('the one field takes a source’s URL and a file', async ({ page }) => {
     await openNewInstallation(page)
     await page.getByRole('textbox', { name: 'Say what you want' }).fill('https://market.demo.invalid/coinbase/products/ETH-USD/ticker')
     await page.getByRole('button', { name: 'Load', exact: true }).click()
+    await page.getByRole('textbox', { name: 'What is this value?' }).fill('ETH in USD')
     await page.getByRole('dialog').getByRole('button', { name: 'Confirm', exact: true, disabled: false }).click()
     for (const title of ['Interval', 'Sources', 'Median']) await expect(brick(page, title)).toBeVisible()
   })
