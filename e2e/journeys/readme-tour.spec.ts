@@ -8,6 +8,7 @@ import { readLabels } from '../doc-labels'
 import { PHAT } from '../instance'
 import { installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
 import { brick, SAVED, searchWorkflows } from './editor.fixture'
+import { buildRainPayout } from './first-workflow.fixture'
 import { test } from './test.fixture'
 
 const run = promisify(execFile)
@@ -24,7 +25,7 @@ const bundleIdOf = async (page: Page): Promise<string> => (await page.getByTestI
 
 test.use({ reducedMotion: 'no-preference' })
 
-test('the README’s tour works word for word, from a template to verified evidence and a shared copy', async ({
+test('the README’s tour works word for word, from lying workers to verified evidence and a workflow wired by hand', async ({
   page,
   context,
   browser,
@@ -33,6 +34,16 @@ test('the README’s tour works word for word, from a template to verified evide
   const button = (name: string) => page.getByRole('button', { name: label(name), exact: true })
   const text = (name: string) => page.getByText(label(name), { exact: true }).filter({ visible: true }).first()
   await installTestWallet(context, { uris: ['//Alice'], policy: 'approve' })
+
+  await test.step('two lying workers are tolerated, and three are not', async () => {
+    await page.goto('/')
+    // The home page has the second link instead if another test has already saved a workflow.
+    await page.getByRole('link', { name: new RegExp(`^(${label('Run the demo')}|Demo: two workers lie)$`) }).click()
+    await expect(page.getByRole('row').filter({ hasText: 'Outlier' })).toHaveCount(2)
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
+    await page.getByRole('slider', { name: label('Wrong value'), exact: true }).press('ArrowRight')
+    await expect(text('Refused')).toBeVisible()
+  })
 
   await test.step('1. open a template', async () => {
     await page.goto('/')
@@ -133,35 +144,15 @@ test('the README’s tour works word for word, from a template to verified evide
     expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('DIFF') })
   })
 
-  await test.step('6. dry run the deployed workflow', async () => {
+  await test.step('the editor compiles the bundle that was signed', async () => {
     await page.goBack()
-    await page.getByRole('link', { name: label('Edit workflow'), exact: true }).click()
+    await page.getByRole('link', { name: 'Edit workflow', exact: true }).click()
     await page.waitForURL(/\/w\//)
     await expect(page.getByText('Compiles')).toBeVisible()
     expect(signedText).toContain(`\nBundle:\n${await bundleIdOf(page)}\n`)
-    await page.getByRole('button', { name: new RegExp(`^${label('Dry run')}`) }).click()
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
   })
-
-  await test.step('7. two faulty workers are tolerated, and three are not', async () => {
-    await page.getByRole('button', { name: label('Faults'), exact: true }).click()
-    await page.getByRole('button', { name: 'Per worker', exact: true }).click()
-    const slider = page.getByRole('slider', { name: label('Wrong value'), exact: true })
-    await slider.press('ArrowRight')
-    await slider.press('ArrowRight')
-    await expect(page.getByRole('row').filter({ hasText: 'Outlier' })).toHaveCount(2)
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
-    await slider.press('ArrowRight')
-    await expect(text('Refused')).toBeVisible()
-    await page.getByRole('button', { name: 'Reset', exact: true }).click()
-    await expect(page.getByText('Agreed on').first()).toBeVisible()
-  })
-
-  expect(unusedLabels(), 'bold labels of the tour that no step looked for').toEqual([])
 
   await test.step('another pair gives another bundle', async () => {
-    // The status line shows the bundle id only without a dry run’s result.
-    await page.reload()
     const before = await bundleIdOf(page)
     await brick(page, 'Price oracle').click()
     await page.getByRole('combobox', { name: 'Pair, base asset' }).first().fill('BTC')
@@ -183,4 +174,13 @@ test('the README’s tour works word for word, from a template to verified evide
     await expect.poll(() => bundleIdOf(theirs)).toBe(bundleId)
     await stranger.close()
   })
+
+  await test.step('wire a workflow by hand', async () => {
+    await page.goto('/templates')
+    const workflows = page.getByRole('navigation').getByRole('link', { name: label('Workflows'), exact: true })
+    await Promise.all([page.waitForResponse(/\/api\/v1\/workflows\?/), workflows.first().click()])
+    await buildRainPayout(page, label)
+  })
+
+  expect(unusedLabels(), 'bold labels of the tour that no step looked for').toEqual([])
 })

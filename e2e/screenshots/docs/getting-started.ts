@@ -13,6 +13,7 @@ export const follow: Example = async (reader) => {
   await page.goto('/')
   await waitUntilIdle(page)
   await button('New workflow').click()
+  await page.waitForURL(/\/w\//)
   await button('Build step by step').click()
   await openWorkflowMenu(page)
   await page.getByRole('menuitem', { name: label('Rename…') }).click()
@@ -43,4 +44,11 @@ export const follow: Example = async (reader) => {
   // The statistics are polled, so they include the write a few seconds after the list of runs does.
   await page.getByText('Gas per day').first().waitFor()
   await save('public/docs/deployment.png')
+
+  await page
+    .getByRole('link', { name: /^Run 1\b|^1$/ })
+    .first()
+    .click()
+  await page.getByRole('heading', { name: 'Verified in this browser' }).waitFor()
+  await save('public/docs/run.png')
 }
