@@ -105,7 +105,7 @@ test('the README’s tour works word for word, from lying workers to verified ev
     await page.waitForURL(/\/runs\/0x/)
     await expect(text('Settled')).toBeVisible()
     await expect(page.getByRole('heading', { name: /^[\d,.]+ written$/ })).toBeVisible()
-    await expect(page.getByRole('region', { name: 'Result' })).toContainText(label('Verified in this browser'))
+    await expect(page.getByRole('region', { name: 'Result', exact: true })).toContainText(label('Verified in this browser'))
     await expect(page.getByRole('heading', { name: label('Verified in this browser') })).toBeVisible()
     await expect(page.getByText('INVALID')).toHaveCount(0)
     await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()

@@ -12,6 +12,7 @@ export async function startGuide(reader: Reader, ...names: string[]): Promise<vo
   await reader.page.goto('/workflows')
   await waitUntilIdle(reader.page)
   await reader.button('New workflow').click()
+  await reader.page.waitForURL(/\/w\//)
   await answerGuide(reader, 'Build step by step', ...names)
 }
 

@@ -17,6 +17,7 @@ export const follow: Example = async (reader) => {
   await page.goto('/workflows')
   await waitUntilIdle(page)
   await button('New workflow').click()
+  await page.waitForURL(/\/w\//)
   await answer('Build step by step', 'When something happens on a chain', 'A contract emits an event')
   await pick(label('Contract'), label('Sample token'))
   await settings.getByLabel(label('Decimals'), { exact: true }).fill('18')
