@@ -88,7 +88,11 @@ const SUBJECTS = {
       'The contracts’ addresses, their two generations, and the anchor that verifies reports.',
     ],
     ['pool-contract', 'Pool contract', 'The public list of bonded node keys, slashing, and how to create a pool.'],
-    ['sample-contracts', 'Sample contracts and the demo token', 'The sample consumers, the sample receiver and the tokens on the local chain.'],
+    [
+      'sample-contracts',
+      'Sample contracts and the demo token',
+      'The sample consumers, the sample receiver and the tokens on the local chain.',
+    ],
     ['block-explorers', 'Verify a contract on a block explorer', 'Publish a contract’s source on Etherscan or Blockscout.'],
   ],
   'Polkadot chains': [

@@ -25,7 +25,7 @@ export const taskGroups = [
         id: 'several-apis',
         title: 'A price from several APIs',
         icon: 'sigma',
-        text: 'Publish the median of several APIs, so that no single one decides.',
+        text: 'Publish a value from your own API, or the median of several, so that no single one decides.',
       },
       {
         id: 'token-price',
