@@ -13,6 +13,8 @@ import { IMPORT_FILES } from './source'
 interface StartFieldProps {
   /** Whether starting a workflow is the subject of the view. Otherwise the field shows no example, and a hint only for pasted input. */
   isProminent: boolean
+  /** The view has no other main action, so the button is primary even before anything is typed. */
+  isPrimary?: boolean
   busy?: boolean
   /** The offset of an error in the submitted text, which the field then selects. */
   errorOffset?: number | undefined
@@ -21,7 +23,7 @@ interface StartFieldProps {
 }
 
 /** The one field that starts a workflow. Its button and its hint say what it will do with the text. If empty, it drafts its example. */
-export function StartField({ isProminent, busy = false, errorOffset, onStart, onFile }: StartFieldProps) {
+export function StartField({ isProminent, isPrimary = false, busy = false, errorOffset, onStart, onFile }: StartFieldProps) {
   const [text, setText] = useAnswerWithUrls('sentence', '')
   const field = useRef<HTMLTextAreaElement>(null)
   const hintId = useId()
@@ -49,7 +51,7 @@ export function StartField({ isProminent, busy = false, errorOffset, onStart, on
         onSubmit={send}
       >
         {onFile && <FileButton onFile={onFile} />}
-        <Button variant={text.trim() === '' ? 'secondary' : 'primary'} busy={busy} onClick={() => send(text)}>
+        <Button variant={isPrimary || text.trim() !== '' ? 'primary' : 'secondary'} busy={busy} onClick={() => send(text)}>
           {act}
         </Button>
       </PromptBox>

@@ -66,7 +66,7 @@ export function EmptyCanvas() {
         <h2 className="text-center font-strong text-xl tracking-tight">{texts.title}</h2>
         <div data-tour="draw" className="flex flex-col gap-3">
           <AnswerScope name="empty-canvas">
-            <StartField isProminent onStart={start} />
+            <StartField isProminent isPrimary onStart={start} />
           </AnswerScope>
           <div className="flex flex-wrap justify-center gap-x-1">
             <Button
