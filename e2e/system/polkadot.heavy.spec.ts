@@ -54,7 +54,7 @@ async function deployAndSettle(page: Page): Promise<string> {
 async function verifyRun(page: Page, id: string): Promise<{ agreed: string; evmAnswer: bigint }> {
   await page.goto(`${instance.url}/runs/${id}`)
   await expect(page.getByText(/\d+ valid signatures/)).toBeVisible()
-  await expect(page.getByText(/more checks passed/)).toBeVisible()
+  await expect(page.getByText(/more checks? passed/)).toBeVisible()
   await expect(page.getByText('INVALID')).toHaveCount(0)
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: /^Evidence/ }).click()])
   const file = test.info().outputPath(`${id}.json`)

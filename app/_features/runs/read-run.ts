@@ -82,7 +82,12 @@ export function writesSecondGenerationFeed({ signed, bundle }: Pick<Run, 'signed
   return target !== undefined && (target.contract === 'feed' || target.feed === true)
 }
 
-const agreedValues = z.object({ setHash: z.string(), nowMs: z.int(), values: z.record(z.string(), z.record(z.string(), z.json())) })
+const agreedValues = z.object({
+  setHash: z.string(),
+  nowMs: z.int(),
+  values: z.record(z.string(), z.record(z.string(), z.json())),
+  unverified: z.array(z.string()).exactOptional(),
+})
 
 /** Reads the agreed values from a run’s row, which outlives its events. Returns undefined if nothing was agreed. */
 export function readAgreed({ agreement, endedMs }: Pick<Run, 'agreement' | 'endedMs'>): RunView['agreement'] {

@@ -5,7 +5,7 @@ import { faultsOf, labelOfRun, labelOfStage, mainBrick, memberMarkers, memberSta
 
 const stageWords = (events: readonly RunEvent[]) => {
   const view = foldRun(events)
-  return (['observe', 'agree', 'attest', 'settle', 'final'] as const).map((id) => labelOfStage(id, view))
+  return (['observe', 'agree', 'attest', 'settle', 'final'] as const).map((id) => labelOfStage(id, view, 'median'))
 }
 
 describe('a run in words', () => {
@@ -41,6 +41,18 @@ describe('a run in words', () => {
       event.type === 'agreement.reached' ? { ...event, data: { ...event.data, judgements: {}, unverified: ['median'] } } : event,
     )
     expect(stageWords(events)[1]).toBe('6 of 7 answered')
+  })
+  it('gives the spread of the chosen value, and of no other', () => {
+    const view = foldRun(sampleRuns.settled)
+    const off = { eth: '-0.01', btc: '0.5', picked: '0.2' }
+    const members = view.members.map((member) => ({ ...member, sight: { ...member.sight, off } }))
+    const several = { ...view, members, agreement: { ...view.agreement, unverified: ['picked'] } }
+    expect(['eth', 'btc', 'picked', 'text'].map((brick) => labelOfStage('agree', several, brick))).toEqual([
+      expect.stringMatching(/^5 of 7 within 0\.010*\s%$/),
+      expect.stringMatching(/^5 of 7 within 0\.50*\s%$/),
+      '5 of 7 answered',
+      '5 of 7 agree',
+    ])
   })
   it('says what was missing where a run stopped, and that the rest was not needed', () => {
     expect(stageWords(sampleRuns.refused).slice(1)).toEqual(['4 agree, 5 needed', 'not needed', 'not needed', 'not needed'])

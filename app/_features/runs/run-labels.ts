@@ -51,8 +51,8 @@ const RUNNING_LABELS: Record<Exclude<StageId, 'settle' | 'final'>, StatusLabel> 
   attest: statusLabels.attesting,
 }
 
-/** Returns a short label for the result of one stage. */
-export function labelOfStage(id: Exclude<StageId, 'trigger'>, view: RunView): string {
+/** Returns a short label for the result of one stage. The agreement’s label describes the value of the agree brick `brick`. */
+export function labelOfStage(id: Exclude<StageId, 'trigger'>, view: RunView, brick?: string): string {
   const state = view.stages.find((stage) => stage.id === id)?.state ?? 'waiting'
   const stateText = runTexts.stageState[state]
   if (state === 'waiting' || state === 'spared') return stateText
@@ -60,7 +60,7 @@ export function labelOfStage(id: Exclude<StageId, 'trigger'>, view: RunView): st
     case 'observe':
       return view.committee ? `${countResponses(view)} of ${view.committee.n} responded` : stateText
     case 'agree':
-      return agreeStageLabel(view) ?? stateText
+      return agreeStageLabel(view, brick) ?? stateText
     case 'attest':
       return attestStageLabel(view) ?? stateText
     case 'settle':
@@ -80,15 +80,16 @@ export const countResponses = ({ members }: RunView): number =>
 export const observedValues = ({ sight }: MemberView, brick: string | undefined): Ports | undefined =>
   brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
 
-function agreeStageLabel({ members, agreement, refusal }: RunView): string | undefined {
+function agreeStageLabel({ members, agreement, refusal }: RunView, brick: string | undefined): string | undefined {
   if (refusal) return `${refusal.got} agree, ${refusal.need} needed`
   if (!agreement) return undefined
   const inliers = members.filter(({ sight }) => sight.state === 'in')
-  const deviations = inliers.flatMap(({ sight }) => (sight.state === 'in' ? Object.values(sight.off) : [])).filter((off) => off !== null)
+  const count = `${inliers.length} of ${members.length}`
+  if (brick === undefined) return `${count} agree`
+  if (agreement.unverified?.includes(brick)) return `${count} answered`
+  const deviations = inliers.flatMap(({ sight }) => (sight.state === 'in' && sight.off[brick]) || [])
   const maxDeviation = deviations.map((off) => off.replace('-', '')).sort((a, b) => Number(b) - Number(a))[0]
-  return maxDeviation === undefined
-    ? `${inliers.length} of ${members.length} ${agreement.unverified ? 'answered' : 'agree'}`
-    : `${inliers.length} of ${members.length} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
+  return maxDeviation === undefined ? `${count} agree` : `${count} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
 }
 
 function attestStageLabel({ members, committee }: RunView): string | undefined {

@@ -231,7 +231,7 @@ export const runTexts = {
     pastRules: (releases: readonly string[]) =>
       `The run follows the rules of release ${releases.join(' and ')}. This version gives another result for the same input.`,
     took: (ms: number) => `Replayed from its evidence in ${ms}\u00a0ms`,
-    more: (count: number) => `${count} more checks passed`,
+    more: (count: number) => `${count} more ${count === 1 ? 'check' : 'checks'} passed`,
     notReached: {
       bundle: 'Bundle: not reached',
       owner: 'Owner’s signature: not reached',

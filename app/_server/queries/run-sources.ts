@@ -10,15 +10,22 @@ async function loadResults(db: Database, run: string, content: BundleContent, wi
   return isRelevant || (withPlain && steps.length > 0) ? sourceResultsOf(content, steps, await loadRunDigest(db, run, steps)) : []
 }
 
-const present = (results: readonly SourceResult[]): RunSource[] | undefined =>
+/** A step that feeds several values has no amount of its own, but each source that a step lists has. */
+export const presentSources = (results: readonly SourceResult[]): RunSource[] | undefined =>
   results.length === 0
     ? undefined
-    : results.map(({ source: { step, entry, name }, isBlocked: _, ...result }) => ({ node: step.node, entry: entry?.id, name, ...result }))
+    : results.map(({ source: { step, entry, name }, isBlocked: _, ...result }) => ({
+        node: step.node,
+        entry: entry?.id,
+        name,
+        ...result,
+        amount: step.feedsSeveralValues && !entry ? null : result.amount,
+      }))
 
 /** Returns what each source gave in a run. Large replies are slow to read, so they are read only for confirmed or redundant sources. */
 export const findRunSources = async (db: Database, run: string, content: BundleContent, { isLarge }: { isLarge: boolean }) =>
-  present(await loadResults(db, run, content, !isLarge))
+  presentSources(await loadResults(db, run, content, !isLarge))
 
 /** Returns the sources because of which a run failed. */
 export const findBlamedSources = async (db: Database, run: string, content: BundleContent) =>
-  present(sourcesToBlame(await loadResults(db, run, content)))
+  presentSources(sourcesToBlame(await loadResults(db, run, content)))

@@ -8,7 +8,7 @@ import type { RunView } from '@/engine/core'
 import { amountFieldName, firstNumber, type PortFormat, type Ports, priceUnit } from '../figures'
 import { agreeBricksOf, countResponses, labelOfStage, memberMarkers } from '../run-labels'
 import { runTexts } from '../texts'
-import { progressOf } from './progress'
+import { type Progress, progressOf } from './progress'
 import { Step } from './step'
 import { Strands } from './strands'
 import { structureOf, summarisePorts } from './summarise-ports'
@@ -39,11 +39,14 @@ export function AgreementStep({ view, brick, format, isSent, onBrickChange }: Pr
   const inliers = members.filter(({ sight }) => sight.state === 'in').length
   const count = committee && (isUnverified ? texts.answered : texts.squares)(inliers, committee.q)
   const frame = refusal ? 'border-bad-fill bg-bad-soft' : 'border-line-strong border-dashed'
+  const progress: Progress = agreement && !committee ? { state: 'done' } : progressOf(view, ['agree', 'attest'])
+  // Nobody has compared one worker’s value, so it gets no check mark.
+  const state = isUnverified && progress.state === 'done' ? 'spared' : progress.state
   return (
     <Step
       title={pictureTexts.agreement.title}
-      summary={committee && labelOfStage('agree', view)}
-      progress={agreement && !committee ? { state: 'done' } : progressOf(view, ['agree', 'attest'])}
+      summary={committee && !isLeftOut && labelOfStage('agree', view, brick)}
+      progress={{ ...progress, state }}
       className="xl:mr-10 xl:flex-[25]"
     >
       <div className={cx('flex flex-col gap-3 rounded-3 border p-4', agreement ? 'border-zone-agreed-line bg-zone-agreed' : frame)}>

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Run } from '@/app/_schemas'
 import { sampleRuns } from '@/engine/protocol/record/sample-run.fixture'
 import { cleared, hash, render } from '../run-page.fixture'
 import { runTexts } from '../texts'
@@ -55,4 +56,13 @@ test('a whole run can be pinned once it has ended, and unpinned', () => {
   const whole = { ...cleared, clearedMs: null }
   expect(render(whole, sampleRuns.settled)).toContain(runTexts.pin.pin)
   expect(render({ ...whole, pinned: true }, sampleRuns.settled)).toContain(runTexts.pin.unpin)
+})
+
+test('a cleared run does not show one worker’s value as agreed', () => {
+  const stepOf = (agreement: Run['agreement']) =>
+    /<section aria-label="Agreement".*?<\/section>/.exec(render({ ...cleared, agreement }))?.[0]
+  const picked = stepOf({ ...Object(cleared.agreement), unverified: ['median'] })
+  expect(picked).toContain(runTexts.agreed.unverified)
+  expect(picked).not.toMatch(/Agreed value|aria-label="done"/)
+  expect(stepOf(cleared.agreement)).toMatch(/aria-label="done".*Agreed value/)
 })

@@ -27,6 +27,12 @@ export function ChainStep({ run, view, chains, substrateChains }: Props) {
   const hasDeliveries = settlements.length + failedDeliveries.length > 0
   const summary = [labelOfStage('settle', view), ...(settlements.length > 1 ? [labelOfStage('final', view)] : [])].join(', ')
   const progress = progressOf(view, ['settle', 'final'])
+  if (view.status.kind === 'gapped' && !hasDeliveries)
+    return (
+      <Step title={pictureTexts.chain.title} summary={pictureTexts.chain.unknown} progress={{ state: 'waiting' }} className={WIDTH}>
+        <Placeholder>{pictureTexts.chain.eventsMissing}</Placeholder>
+      </Step>
+    )
   return (
     <Step
       title={pictureTexts.chain.title}
@@ -48,10 +54,11 @@ export function ChainStep({ run, view, chains, substrateChains }: Props) {
   )
 }
 
-const sparedSummaryOf = ({ status }: RunView): string =>
-  status.kind === 'ended' && ['refused', 'failed', 'cancelled'].includes(status.end)
-    ? pictureTexts.chain.notReached
-    : pictureTexts.chain.nothingDue
+function sparedSummaryOf({ status }: RunView): string {
+  if (status.kind === 'gapped') return pictureTexts.chain.unknown
+  const hasStopped = status.kind === 'ended' && ['refused', 'failed', 'cancelled'].includes(status.end)
+  return hasStopped ? pictureTexts.chain.notReached : pictureTexts.chain.nothingDue
+}
 
 /** The value that the only feed of a skipped run had, with which the run compared its own. */
 function KeptValue({ view: { status, agreement } }: { view: RunView }) {

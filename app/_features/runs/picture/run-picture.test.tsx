@@ -7,8 +7,9 @@ import type { Verified } from '../evidence/use-verified'
 import { verdictOf } from '../evidence/verdict'
 import { readBundleParts } from '../read-run'
 import { cleared, render } from '../run-page.fixture'
+import { runTexts } from '../texts'
 import { progressOf } from './progress'
-import { sourcesOf } from './source-rows'
+import { sourcesOf, stateOfSources } from './source-rows'
 import { summarisePorts } from './summarise-ports'
 import { rangeOf } from './worker-rows'
 
@@ -100,4 +101,23 @@ test('the plot’s axis holds the tolerance and the farthest worker', () => {
   expect(rangeOf([{ off: '0.001' }], '2')).toBeGreaterThan(2)
   expect(rangeOf([{ off: '-30' }, { off: undefined }], '2')).toBeGreaterThan(30)
   expect(rangeOf([{ off: '0' }], '0')).toBeGreaterThan(0)
+})
+
+test.each<[RunSource['state'][], string]>([
+  [['ok', 'failed', 'closed'], 'done'],
+  [['disputed', 'closed'], 'failed'],
+  [['closed', 'waiting'], 'waiting'],
+])('the step of sources that are %j is %s', (states, expected) => {
+  expect(stateOfSources(states.map((state) => source(state, { state })))).toBe(expected)
+})
+
+test('a settled run whose transaction’s events are missing does not claim that it wrote nothing', () => {
+  const events = sampleRuns.settled.filter(({ type }) => !type.startsWith('settlement.'))
+  const text = unfoldedText(render(run, events))
+  expect(text).toContain('ChainUnknownThe events that say what this run wrote are missing.')
+  expect(text).not.toMatch(/Nothing to write|Nothing has been sent/)
+})
+
+test('the proof counts its further checks', () => {
+  expect([1, 2].map(runTexts.verified.more)).toEqual(['1 more check passed', '2 more checks passed'])
 })

@@ -1,8 +1,15 @@
 import type { RunSource } from '@/app/_schemas'
 import type { BundleParts } from '../read-run'
+import type { Progress } from './progress'
 
 /** Whether a source failed or has no majority, unlike one that is merely closed or waiting. */
 export const hasProblem = ({ state }: RunSource): boolean => state === 'failed' || state === 'disputed'
+
+/** The sources’ step is done only if one of them is usable. If all are closed or waiting, it has not failed either. */
+export function stateOfSources(sources: readonly RunSource[]): Progress['state'] {
+  if (sources.some(({ state }) => state === 'ok')) return 'done'
+  return sources.some(hasProblem) ? 'failed' : 'waiting'
+}
 
 /** Returns the sources from which an agree brick’s value comes, those with a problem first. Without such a brick, all are returned. */
 export function sourcesOf(sources: readonly RunSource[], bundle: BundleParts | undefined, brick: string | undefined): RunSource[] {

@@ -3,7 +3,7 @@ import { type NamedChains, withChainNames } from '@/app/_format/chain-names'
 import type { Run, RunSource } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { formatNumber } from '@/app/_ui/format-number'
-import { hasProblem } from './source-rows'
+import { hasProblem, stateOfSources } from './source-rows'
 import { Step } from './step'
 import { type Strand, Strands } from './strands'
 import { pictureTexts } from './texts'
@@ -25,7 +25,6 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
   const shown = showsAll ? sources : sources.slice(0, MAX_ROWS)
   const names = new Map(Object.entries(brickNames))
   const usableCount = sources.filter(({ state }) => state === 'ok').length
-  const hasFailed = usableCount === 0 && sources.some(hasProblem)
   /** Two bricks may request the same host. */
   const brickOf = ({ node, name }: RunSource) =>
     names.get(node) ?? (sources.some((other) => other.name === name && other.node !== node) ? node : undefined)
@@ -33,7 +32,7 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
     <Step
       title={texts.title(sources.length)}
       summary={texts.summary(usableCount, sources.length)}
-      progress={{ state: hasFailed ? 'failed' : 'done' }}
+      progress={{ state: stateOfSources(sources) }}
       className="xl:mr-10 xl:flex-[22]"
     >
       {/* The space above equals the caption below, which keeps the list on the picture’s axis. */}

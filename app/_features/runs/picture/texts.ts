@@ -33,6 +33,8 @@ export const pictureTexts = {
     unchanged: 'The feed kept',
     nothingDue: 'Nothing to write',
     notReached: 'Not reached',
+    unknown: 'Unknown',
+    eventsMissing: 'The events that say what this run wrote are missing.',
     nothingSent: 'This run sent nothing.',
     notSentYet: 'Nothing has been sent yet.',
   },

@@ -49,6 +49,8 @@ export interface SourceStep {
   dependsOnMessage: boolean
   /** The first agree brick that its value reaches. */
   agreeNode: string | undefined
+  /** Set if it reaches several agree bricks. The last number of `branch` may then belong to any of them. */
+  feedsSeveralValues?: boolean
 }
 
 const TRIGGER_TIME_PORTS = ['scheduled', 'time']
@@ -69,8 +71,12 @@ export function sourceStepsOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: 
     const inputs = wires.map(([port, { node }]) => ({ port, sources: origins.get(node) ?? [] }))
     const sources = own ? [own] : [...new Set(inputs.flatMap((input) => input.sources))]
     origins.set(step.id, sources)
-    if (step.part === 'frontier') for (const source of sources) source.agreeNode ??= step.id
-    else if (sources.length === 1 && step.kind !== 'flow') {
+    if (step.part === 'frontier') {
+      for (const source of sources) {
+        if (source.agreeNode === undefined) source.agreeNode = step.id
+        else source.feedsSeveralValues = true
+      }
+    } else if (sources.length === 1 && step.kind !== 'flow') {
       sources[0]?.branch.push(step.id)
       if (step.config.confirmed !== undefined) sources[0]?.readers.push(step.id)
     }
