@@ -266,6 +266,7 @@ export function FormSheet(props: FormSheetProps) {
         frame={frame}
         diagnostics={diagnostics}
         consequences={consequences}
+        lastDryRun={lastDryRun}
         stress={stress.test}
         deployments={purpose.active}
         onEdit={props.onEdit}

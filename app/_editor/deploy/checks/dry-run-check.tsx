@@ -14,6 +14,13 @@ export type LastDryRun =
 
 const TONES = { none: 'warn', passed: 'ok', refused: 'bad', old: 'warn', sample: 'warn', mocked: 'warn', faults: 'neutral' } as const
 
+/** Returns the tone and the label of a dry run’s status, and the sentence that explains it. */
+export const describeDryRun = (last: LastDryRun) => ({
+  tone: TONES[last.state],
+  label: texts.dryRun(texts.dryRunIs[last.state]),
+  title: last.state === 'none' ? undefined : texts.dryRunMeans[last.state](formatClock(last.atMs).slice(0, 5)),
+})
+
 /** How the sheet reaches the editor’s dry run. */
 export interface DryRunControl {
   isRunning: boolean
@@ -26,12 +33,5 @@ export interface DryRunControl {
 export function DryRunCheck({ last, control }: { last: LastDryRun; control?: DryRunControl | undefined }) {
   if (control?.isRunning) return <Check tone="run" label={texts.dryRun(texts.running)} onClick={control.show} />
   const isDue = last.state === 'none' || last.state === 'old' || last.state === 'sample'
-  return (
-    <Check
-      tone={TONES[last.state]}
-      label={texts.dryRun(texts.dryRunIs[last.state])}
-      title={last.state === 'none' ? undefined : texts.dryRunMeans[last.state](formatClock(last.atMs).slice(0, 5))}
-      onClick={isDue ? control?.start : control?.show}
-    />
-  )
+  return <Check {...describeDryRun(last)} onClick={isDue ? control?.start : control?.show} />
 }

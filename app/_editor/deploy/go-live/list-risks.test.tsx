@@ -7,7 +7,17 @@ import { RiskList } from './risk-list'
 
 const base = { ...localChain, id: 'eip155:8453', name: 'Base' }
 const confirmation = { label: 'I accept that there is none', missing: '' }
+const noRisks: Parameters<typeof listRisks>[0] = {
+  consequences: [],
+  lastDryRun: { state: 'passed', atMs: 0 },
+  startsAtOnce: false,
+  stress: undefined,
+  steps: [],
+  deployments: [],
+  chains: [],
+}
 const risks = listRisks({
+  ...noRisks,
   consequences: [
     { harm: 'data', result: 'Bad data gets through.', cause: 'The stress test says so.' },
     { harm: 'other', code: 'no_controller', result: 'There is no controller.', confirmation },
@@ -41,4 +51,21 @@ it('shows one warning sign for each risk, and never folds a checkbox', () => {
   )
   expect(html.match(/lucide-(triangle|octagon)-alert/g)).toHaveLength(risks.length)
   expect(html.replace(/<details.*?<\/details>/g, '')).toContain(confirmation.label)
+})
+
+it.each([
+  ['none', ['Dry run: not run.']],
+  ['old', ['Dry run: outdated.']],
+  ['sample', ['Dry run: sample data.']],
+  ['mocked', ['Dry run: mock data.']],
+  ['passed', []],
+  ['faults', []],
+  // A refusal is among the consequences.
+  ['refused', []],
+] as const)('gives a dry run in the state “%s” the lines %j', (state, lines) => {
+  expect(listRisks({ ...noRisks, lastDryRun: { state, atMs: 0 } }).map(({ result }) => result)).toEqual(lines)
+})
+
+it('says that the first run starts immediately if the trigger’s condition is already met', () => {
+  expect(listRisks({ ...noRisks, startsAtOnce: true })).toMatchObject([{ result: expect.stringContaining('first run starts immediately') }])
 })

@@ -3,9 +3,11 @@ import type { Consequence } from '@/engine/analysis/consequences'
 import { isSevere } from '@/engine/core'
 import type { StressState } from '../../stress/use-stress-test'
 import type { OfferedChain } from '../chain-terms'
+import { describeDryRun, type LastDryRun } from '../checks/dry-run-check'
 import { describeStress } from '../checks/stress-check'
 import { checkTexts } from '../checks/texts'
 import { confirmationOf } from '../consequences/list-consequences'
+import { deployTexts } from '../texts'
 import type { StepId } from './answers'
 import { goLiveTexts as texts } from './texts'
 import type { Step } from './use-steps'
@@ -22,6 +24,9 @@ const STEP_OF_CODE: Readonly<Record<string, StepId>> = { no_controller: 'approve
 
 interface RiskFacts {
   consequences: readonly Consequence[]
+  lastDryRun: LastDryRun
+  /** Whether a chain trigger’s condition is already met. */
+  startsAtOnce: boolean
   /** Undefined while the stress test waits to be started. */
   stress: StressState | undefined
   steps: readonly Step[]
@@ -32,23 +37,32 @@ interface RiskFacts {
 }
 
 /** Lists everything that is still at risk: what must be accepted, a second deployment on a chain, other warnings, and open steps. */
-export function listRisks({ consequences, stress, steps, deployments, chains }: RiskFacts): Risk[] {
+export function listRisks({ consequences, lastDryRun, startsAtOnce, stress, steps, deployments, chains }: RiskFacts): Risk[] {
   const warnings = consequences.map((one): Risk => ({ ...one, step: STEP_OF_CODE[one.code ?? ''] }))
   const duplicates = deployments.flatMap(({ id, chains: evm, substrateChains = [] }): Risk[] => {
     const chain = chains.find((one) => [...evm, ...substrateChains].includes(one.id))
     return chain ? [{ harm: 'other', result: texts.alreadyLive(chain.name), existing: id }] : []
   })
+  const immediateRun: Risk[] = startsAtOnce ? [{ harm: 'other', result: deployTexts.watch.beyond }] : []
   const open = steps.flatMap(({ id, open }) => open.map((result): Risk => ({ harm: 'other', result, step: id })))
   return [
     ...warnings.filter(confirmationOf),
     ...duplicates,
     ...warnings.filter((one) => !confirmationOf(one)),
+    ...immediateRun,
+    ...listDryRunWarning(lastDryRun),
     ...listStressWarning(stress),
     ...open,
   ]
 }
 
-/** The checks are folded, so a stress test’s warning gets a line. Bad data that gets through is already among the consequences. */
+/** The checks are folded, so a dry run’s warning gets a line. A refused dry run is already among the consequences. */
+function listDryRunWarning(last: LastDryRun): Risk[] {
+  const { tone, label, title } = describeDryRun(last)
+  return tone === 'warn' ? [{ harm: 'data', result: `${label}.`, cause: title, remedy: texts.review.dryRunRemedy }] : []
+}
+
+/** A stress test’s warning also gets a line. Bad data that gets through is already among the consequences. */
 function listStressWarning(stress: StressState | undefined): Risk[] {
   if (!stress || (stress.state === 'done' && stress.result.verdict === 'reached')) return []
   const { tone, status, note } = describeStress(stress, false)

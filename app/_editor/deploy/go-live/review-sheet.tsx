@@ -8,6 +8,7 @@ import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import type { Consequence } from '@/engine/analysis/consequences'
 import type { StressState } from '../../stress/use-stress-test'
 import { needsAttention } from '../advanced/fold'
+import type { LastDryRun } from '../checks/dry-run-check'
 import { consequenceTexts } from '../consequences/texts'
 import { deployTexts } from '../texts'
 import type { StepId } from './answers'
@@ -25,6 +26,7 @@ interface ReviewSheetProps extends Pick<StepProps, 'goLive' | 'deploying' | 'con
   /** What it shares with an ordinary deploy sheet, such as the cost, the text to sign and the button. */
   frame: Omit<ComponentProps<typeof Sheet>, 'title' | 'badge' | 'facts'>
   consequences: readonly Consequence[]
+  lastDryRun: LastDryRun
   stress: StressState | undefined
   /** The workflow’s deployments that were not closed before the signature. */
   deployments: readonly DeploymentSummary[]
@@ -38,12 +40,13 @@ interface ReviewSheetProps extends Pick<StepProps, 'goLive' | 'deploying' | 'con
 
 /** The last step of Go live: what is still at risk, and what is signed. Afterwards, it offers to close the trial. */
 export function ReviewSheet(props: ReviewSheetProps) {
-  const { goLive, deploying, context, name, frame, consequences, stress, deployments, graph, onEdit } = props
+  const { goLive, deploying, context, name, frame, consequences, lastDryRun, stress, deployments, graph, onEdit } = props
   const { form, change, quote, stage } = deploying
   const steps = useSteps(deploying, context, quote?.warnings)
   const targets = Object.values(form.targets).flat()
   const chains = context.chains.filter(({ id }) => targets.some(({ chain }) => chain === id))
-  const risks = listRisks({ consequences, stress, steps, deployments, chains })
+  const startsAtOnce = quote?.watch?.isBeyond === true
+  const risks = listRisks({ consequences, lastDryRun, startsAtOnce, stress, steps, deployments, chains })
   const isStressing = stress?.state === 'running'
   const isDone = stage.phase === 'done'
   const onStep = isDone ? undefined : (step: StepId) => goLive.update({ step })

@@ -32,6 +32,7 @@ export const goLiveTexts = {
     fixIn: (step: string) => `Fix under ${step}`,
     later: 'A step that you leave open goes on the deployment’s checklist. Naming operators or approvers later takes a new version.',
     details: 'Checks and all settings',
+    dryRunRemedy: 'Before you sign, do a dry run with real data. You find it under “Checks and all settings”.',
   },
   trial: {
     label: 'Trial',
