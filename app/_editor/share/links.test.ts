@@ -71,6 +71,29 @@ describe.each(['http://127.0.0.1:3000', 'https://bricks.example/tools/phat'])('a
   })
 })
 
+const LINK = `https://bricks.example/s#${PAYLOAD}`
+
+it.each([
+  ['is only its fragment', `#${PAYLOAD}`],
+  ['is only its payload, in quotes', `“${PAYLOAD}”`],
+  ['has no scheme', `bricks.example/s#${PAYLOAD}`],
+  ['has a capital in its scheme', LINK.replace('h', 'H')],
+  ['is in quotes', `"${LINK}"`],
+  ['is in angle brackets', `<${LINK}>`],
+  ['ends a sentence', `Have a look at ${LINK}.`],
+  ['is broken into lines', LINK.replace(/.{12}/g, '$&\r\n')],
+  ['is quoted in a reply', `> Here:\n> ${LINK.replace(/.{30}(?=.)/g, '$&\n> ')}\n>\n> Ann`],
+  ['is behind an e-mail’s redirect', `https://mail.example/?url=${encodeURIComponent(LINK)}&data=1`],
+])('opens a share link that %s, without any request', async (_, text) => {
+  expect(looksLikeLink(text)).toBe(true)
+  expect(await readImport(text)).toMatchObject({ ok: true, graph: { name: 'Rain' } })
+  expect(requested).toEqual([])
+})
+
+it('opens a template’s link that is in brackets and has no scheme', async () => {
+  expect(await resolveImport('<bricks.example/templates/gold-price>')).toMatchObject({ kind: 'template', path: '/templates/gold-price' })
+})
+
 it('leaves a source’s URL, and a sentence with a link, to the drafts', () => {
   const texts = [
     'https://a.example/v1/price',

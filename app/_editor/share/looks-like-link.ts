@@ -1,3 +1,5 @@
+import { findSharePayload, tidyLink } from './tidy-link'
+
 const PAGES = [
   /#v\d+\.\S*$/,
   /\/link#\S+$/,
@@ -11,6 +13,7 @@ const PAGES = [
  * URL, so it matches only the paths that the product hands out.
  */
 export function looksLikeLink(text: string): boolean {
-  const url = /^\s*https?:\/\/(\S*)\s*$/.exec(text)?.[1]
+  if (findSharePayload(text) !== undefined) return true
+  const url = /^https?:\/\/(\S*)$/i.exec(tidyLink(text))?.[1]
   return url !== undefined && PAGES.some((page) => page.test(url))
 }

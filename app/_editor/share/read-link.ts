@@ -1,4 +1,5 @@
 import { readShareLink } from '@/engine/core'
+import { findSharePayload, tidyLink } from './tidy-link'
 
 /**
  * What a link points at. A `payload` holds its graph. A `stored` graph and a `template` are looked up on this installation, and `path` is
@@ -16,7 +17,9 @@ const OTHER_PAGE = /\/(?:link|(?:w|deployments|runs|approve|status)\/[\w-]+)$/
 
 /** Reads a link of any installation. Only the end of its path counts, so its origin and base path do not matter and are never contacted. */
 export function readLink(text: string): Link | undefined {
-  const url = parseUrl(text.trim())
+  const payload = findSharePayload(text)
+  if (payload !== undefined) return { kind: 'payload', payload }
+  const url = parseUrl(tidyLink(text))
   if (!url) return readShareLink(text)
   const { host, searchParams } = url
   const path = url.pathname.replace(/\/$/, '')
