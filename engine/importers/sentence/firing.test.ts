@@ -94,3 +94,11 @@ it.each([
   ['slack when the temperature in Oslo drops to freezing', 'at most 0'],
   ['slack when ETH reaches a maximum of 4000', undefined],
 ])('reads the condition of “%s”', (text, label) => expect(draft(text).chips.find(({ id }) => id === 'threshold')?.label).toBe(label))
+
+it('drafts the manual’s threshold alert with Hysteresis, and leaves no question open', () => {
+  const { graph, questions } = draft(
+    'send a message to the webhook http://127.0.0.1:4020/alerts if $.level at http://127.0.0.1:8080/tank is above 80, check every minute',
+  )
+  expect(graph?.nodes.map(({ brick }) => brick)).toContain('hysteresis')
+  expect(questions).toEqual([])
+})
