@@ -3,10 +3,11 @@ import { FAULTS, failedRuns, MINUTE } from './faults.fixture'
 import { scan } from './scans.fixture'
 
 const [BASE, OTHER] = ['eip155:8453', 'eip155:10']
-const EVERY_MINUTE = [...Array(100).keys()]
+const EVERY_MINUTE = [...Array(150).keys()]
 
 const failing = (code: string) => (sinceMs, nowMs) => failedRuns(5, sinceMs, code, nowMs)
 const [brokenSource, brokenMessage, expired] = ['http_server', 'effect_failed', 'settlement_expired'].map(failing)
+const brokenUpload = failing('upload_failed')
 /** The runs read the chain, and none has agreed since `minutes` before the streak. */
 const unread = (minutes: number) => (sinceMs, nowMs) => ({
   ...failedRuns(5, sinceMs, 'too_few_sources', nowMs),
@@ -45,6 +46,7 @@ test.each([
     FAULTS.trigger_behind,
     '33 alert trigger_behind',
   ],
+  ['a broken upload while the relayer is empty', FAULTS.relayer_unfunded, 'relayer_unfunded', brokenUpload, '30 alert upload_failed'],
   ['a broken source while runs do without a chain', FAULTS.chain_down, 'chain_unreachable', unread(1), '30 alert too_few_sources'],
 ])('%s has its own alert and recovery, whichever ends first', (_, outage, code, fault, alert) => {
   const recovery = (minute: number) => `${minute} recovery ${alert.split(' ')[2]}`
@@ -71,6 +73,7 @@ test.each([
   ['a chain, and the first run that reads it', [FAULTS.chain_down, 0, 70], [unread(60), 30, 70]],
   ['a broken source, and a feed that becomes stale', [brokenSource, 0, 70], [FAULTS.read_late, 0, 70], [FAULTS.write_overdue, 50, 70]],
   ['a late write, its expiry and a queue', [FAULTS.write_late, 0, 70], [expired, 6, 70], [FAULTS.queue_delayed, 20, 70]],
+  ['a late write, and the upload that it waits for', [FAULTS.write_late, 0, 70], [brokenUpload, 6, 70]],
   ['a late write, and a block that never becomes final', [FAULTS.write_late, 10, 70], [FAULTS.run_stuck, 8, 70]],
   ['late writes of two feeds on one chain', [twoLateWrites(BASE, 70, 30, 70), 0, 999]],
 ])('%s are one outage', (_, ...spans) => {
@@ -94,4 +97,17 @@ test('a source that breaks while messages fail sends an alert, although the stre
 test('a separate fault that comes and goes alerts once an hour', () => {
   const late = [10, 20, 30, 40, 50, 60].map((from) => [FAULTS.write_late, from, from + 5])
   expect(messagesOf([brokenMessage, 0, 999], ...late)).toEqual(['0 alert effect_failed', '12 alert write_late', '15 recovery write_late'])
+})
+
+test.each([
+  ['late write', 120, 130, ['120 recovery write_late', '130 recovery http_server']],
+  ['source', 130, 120, ['120 recovery http_server', '130 recovery write_late']],
+])('a third fault takes the alert of the first after its cooldown, and the %s recovers first', (_, lateUntil, brokenUntil, recoveries) => {
+  expect(messagesOf([brokenMessage, 0, 50], [FAULTS.write_late, 30, lateUntil], [brokenSource, 60, brokenUntil])).toEqual([
+    '0 alert effect_failed',
+    '32 alert write_late',
+    '50 recovery effect_failed',
+    '110 alert http_server',
+    ...recoveries,
+  ])
 })

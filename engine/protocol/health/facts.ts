@@ -112,6 +112,8 @@ export interface HealthDetails {
   alertAfter: number | null
   /** The start of the fault whose open alert has `SECOND_SUBJECT`. */
   secondFaultSinceMs?: number | null | undefined
+  /** The same for the alert with the empty subject. */
+  firstFaultSinceMs?: number | null | undefined
   /** The texts and the fix for the failed runs, if their traces show the cause. */
   explained?: Partial<Problem> | undefined
   delayedRuns?: readonly { id: Hex; number: number; status: string; reason: string }[]

@@ -120,6 +120,7 @@ const watchedSchema = z.array(
       .nullable(),
     failingFeeds: z.object({ nodes: z.array(z.string()), reason: z.string(), remedy: z.string() }).nullable(),
     alertAfter: z.int().nullable(),
+    firstFaultSinceMs: time.nullable(),
     secondFaultSinceMs: time.nullable(),
   }),
 )
@@ -159,6 +160,7 @@ export function createAlertStore(db: Database): AlertStore {
               from failing_feeds where deployment_id = d.id) f) as "failingFeeds",
             coalesce((select reason from run where deployment_id = d.id and status = 'due' and turn is not null
               order by created_ms, number limit 1), '') as "queueReason",
+            (select since_ms from notice where deployment_id = d.id and subject = '' and state in ('new', 'told')) as "firstFaultSinceMs",
             (select since_ms from notice where deployment_id = d.id and subject = ${SECOND_SUBJECT} and state in ('new', 'told'))
               as "secondFaultSinceMs",
             ${FIRST_OPEN_ITEMS} as "firstOpenItems",

@@ -13,7 +13,7 @@ const foundMs = ({ deadlineMs, sinceMs }: Problem): number => deadlineMs ?? sinc
  */
 export function withSeparateFaults(problems: readonly Problem[], facts: Reads & Pick<HealthFacts, 'details'>): Problem[] {
   const rootOf = createRootFinder(problems, facts)
-  const alertedMs = facts.details?.secondFaultSinceMs ?? null
+  const [firstMs, secondMs] = [facts.details?.firstFaultSinceMs ?? null, facts.details?.secondFaultSinceMs ?? null]
 
   function isSameFault(earlier: Problem, later: Problem): boolean {
     if (beganTogether(earlier.sinceMs, later.sinceMs) || canExplain(earlier, later, facts) || canExplain(later, earlier, facts)) return true
@@ -23,13 +23,20 @@ export function withSeparateFaults(problems: readonly Problem[], facts: Reads & 
     return later.cause !== 'write_late' || later.chain === earlier.chain
   }
 
+  /** Whether the second subject’s alert is the newest open one that began before a problem, which may then be a later stage of its fault. */
+  function followsSecond({ sinceMs }: Problem): boolean {
+    const begun = [firstMs, secondMs].filter((ms): ms is number => ms !== null && ms <= (sinceMs ?? 0))
+    return Math.max(...begun) === secondMs
+  }
+
   const subjects = new Map<Problem, string>()
   function subjectOf(problem: Problem): string {
     // A fault keeps the subject of its open alert, which would otherwise announce a recovery.
-    if (alertedMs !== null && beganTogether(alertedMs, problem.sinceMs)) return SECOND_SUBJECT
-    const isFirst = subjects.size === 0 && (alertedMs === null || (problem.sinceMs ?? 0) < alertedMs)
+    if (secondMs !== null && beganTogether(secondMs, problem.sinceMs)) return SECOND_SUBJECT
+    const taken = new Set(subjects.values())
+    const isSecond = taken.has('') || (!taken.has(SECOND_SUBJECT) && followsSecond(problem))
     const [, shared] = [...subjects].find(([earlier]) => isSameFault(earlier, problem)) ?? []
-    return shared ?? (isFirst ? '' : SECOND_SUBJECT)
+    return shared ?? (isSecond ? SECOND_SUBJECT : '')
   }
   for (const problem of problems.filter(({ subject }) => subject === '').sort((a, b) => foundMs(a) - foundMs(b)))
     subjects.set(problem, subjectOf(problem))

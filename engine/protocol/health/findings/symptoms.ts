@@ -3,7 +3,7 @@ import type { Cause } from './causes'
 import type { Problem } from './finding'
 
 /** Failed runs are told apart by where they failed, so that an empty relayer does not hide a broken source. */
-type Symptom = Cause | 'runs_refused' | 'runs_expired' | 'runs_reverted' | 'runs_unsent'
+type Symptom = Cause | 'runs_refused' | 'runs_expired' | 'runs_reverted' | 'runs_unstored' | 'runs_unsent'
 
 /** The facts that tell whether runs can read their sources without a chain. */
 export type Reads = Pick<HealthFacts, 'readChains' | 'lastRead'>
@@ -16,6 +16,7 @@ const REJECTED: Symptom[] = [...NOT_MINED, 'runs_reverted', 'feeds_failing']
 const NO_CHAIN: Symptom[] = [...NOT_READ, ...NOT_MINED, 'node_behind', 'account_not_open', 'transaction_stuck', 'check_failed']
 const NO_ENGINE: Symptom[] = [...DELAYS, 'write_late', 'run_overdue', 'effect_retrying']
 const BEHIND: Symptom[] = ['trigger_behind']
+const NOT_WRITTEN: Record<'stops' | 'disturbs', Symptom[]> = { stops: [...DELAYS, 'write_late'], disturbs: [...BEHIND, 'feeds_failing'] }
 
 /**
  * What each cause can explain. If it `stops` some work, that work fails whenever it is next due, so the cause explains this at any time. Work
@@ -46,12 +47,14 @@ const SYMPTOMS: Partial<Record<Symptom, { stops?: Symptom[]; disturbs?: Symptom[
   safe_not_granted: { stops: [...NOT_MINED, 'runs_reverted', 'safe_allowance_differs'], disturbs: BEHIND },
   operators_offline: { stops: [...DELAYS, 'runs_refused', 'committee_degraded'], disturbs: BEHIND },
   runs_refused: { stops: [...DELAYS, ...BEHIND, 'source_gone'], disturbs: ['write_late', 'feeds_failing'] },
-  runs_expired: { stops: [...DELAYS, 'write_late'], disturbs: [...BEHIND, 'feeds_failing'] },
-  runs_reverted: { stops: [...DELAYS, 'write_late'], disturbs: [...BEHIND, 'feeds_failing'] },
+  runs_expired: NOT_WRITTEN,
+  runs_reverted: NOT_WRITTEN,
+  // A write waits for its upload, but no fault of a chain makes an upload fail.
+  runs_unstored: NOT_WRITTEN,
   runs_unsent: { stops: BACKLOG, disturbs: [...DELAYS, ...BEHIND, 'write_late', 'feeds_failing'] },
   feeds_failing: { stops: ['write_overdue'], disturbs: ['source_gone'] },
   value_held: { stops: ['write_overdue'] },
-  open_items: { disturbs: ['runs_refused', 'runs_expired', 'runs_reverted', 'runs_unsent', 'queue_delayed'] },
+  open_items: { disturbs: ['runs_refused', 'runs_expired', 'runs_reverted', 'runs_unstored', 'runs_unsent', 'queue_delayed'] },
   effect_retrying: { stops: ['queue_delayed'], disturbs: ['run_stuck'] },
   write_late: { stops: BACKLOG },
   run_stuck: { stops: BACKLOG },
@@ -87,7 +90,8 @@ function symptomOf(problem: Problem): Symptom {
   if (!isStreak(problem)) return problem.cause
   const { code = '' } = problem
   if (/^(settlement_expired|account_opening|not_mined_yet|state_reserved|relayer_|fee_)/.test(code)) return 'runs_expired'
-  if (/^(effect|upload)_/.test(code)) return 'runs_unsent'
+  if (code.startsWith('upload_')) return 'runs_unstored'
+  if (code.startsWith('effect_')) return 'runs_unsent'
   return /^(delivery|simulation|safe|group|feed|receiver|set|calls?|proxy|extrinsic|xcm)_/.test(code) ? 'runs_reverted' : 'runs_refused'
 }
 
