@@ -9,8 +9,8 @@ export const SAFE_WATCH_CHECK = 'safe/limits'
 /** Returns the subject of one kind of problem that this check finds. */
 export const safeWatchSubjectOf = (kind: string, chain: string): string => chainSubjectOf(`safe ${kind}`, chain)
 
-/** Whether an alert’s subject is that of such a problem, or of the check’s failure. */
-export const isSafeWatchSubject = (subject: string): boolean => /^\((chain|check)\) safe /.test(subject)
+/** Whether a subject is that of such a problem. The check’s failure is none, or a chain’s outage would alert about every closed deployment. */
+export const isSafeWatchSubject = (subject: string): boolean => subject.startsWith(chainSubjectOf('safe '))
 
 /** The time after which Safes that had nothing left are read once more. By then a revocation is final, and all reports have expired. */
 export const CONFIRM_CLEAR_MS = DAY_MS
@@ -31,14 +31,35 @@ export interface SafeWatch {
   /** The deployment’s last change or the installation’s last restore, either of which starts the watch again. */
   sinceMs: number
   clear: ClearSafes | null
+  /** Whether the check has stored a problem on this chain, which only another reading can end. */
+  hasProblems: boolean
 }
 
 /** Whether the Safes must be read. */
-export const isWatching = ({ sinceMs, clear }: SafeWatch, nowMs: number): boolean =>
-  clear?.sinceMs !== sinceMs || (clear.confirmMs !== null && nowMs >= clear.confirmMs)
+export const isWatching = ({ sinceMs, clear, hasProblems }: SafeWatch, nowMs: number): boolean =>
+  hasProblems || clear?.sinceMs !== sinceMs || (clear.confirmMs !== null && nowMs >= clear.confirmMs)
 
 /** Returns what to store after a reading. */
 export function nextClear({ sinceMs, clear }: SafeWatch, isClear: boolean, nowMs: number): ClearSafes | null {
   if (!isClear) return null
-  return { sinceMs, confirmMs: clear?.sinceMs === sinceMs ? null : nowMs + CONFIRM_CLEAR_MS }
+  if (clear?.sinceMs !== sinceMs) return { sinceMs, confirmMs: nowMs + CONFIRM_CLEAR_MS }
+  return nowMs < (clear.confirmMs ?? 0) ? clear : { sinceMs, confirmMs: null }
+}
+
+/** The most paused and closed deployments that one scan reads. They are read side by side, so a node that hangs costs one timeout. */
+export const MAX_STOPPED_READINGS = 8
+const LONG_STOPPED_INTERVAL_MS = 3_600_000
+
+/**
+ * Chooses the paused and closed deployments that a scan reads, the longest unread first. One that has not changed for a day is read once an
+ * hour. `readMs` has the time of each one’s last turn.
+ */
+export function dueStoppedOf(watches: readonly SafeWatch[], readMs: ReadonlyMap<Hex, number>, nowMs: number): Hex[] {
+  const due = watches.flatMap(({ id, status, sinceMs }) => {
+    const lastMs = readMs.get(id) ?? 0
+    const canWait = nowMs - sinceMs >= DAY_MS && Math.abs(nowMs - lastMs) < LONG_STOPPED_INTERVAL_MS
+    return status === 'running' || canWait ? [] : { id, sinceMs, lastMs: lastMs < sinceMs ? 0 : lastMs }
+  })
+  due.sort((a, b) => a.lastMs - b.lastMs || b.sinceMs - a.sinceMs)
+  return [...new Set(due.map(({ id }) => id))].slice(0, MAX_STOPPED_READINGS)
 }

@@ -8,7 +8,7 @@ import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { markProgress } from '../async/stuck-loops'
 import { assessDeployments, type HealthDeps } from '../health/assess-deployments'
-import { listSafeWatches } from '../health/checks/safe-watch'
+import { takeStoppedTurns } from '../health/checks/safe-watch'
 import { CLOSE_ALERT_TTL_MS, incidentsOfStop, isStopAlertActive } from './admin-stops'
 import { type AlertChange, advanceAlerts } from './advance-alerts'
 import { alertMessage, digestMessage, heldNameOf, holdDigests, testMessage } from './alert-messages'
@@ -162,11 +162,11 @@ export function createAlertScanner(deps: AlertDeps, loop?: AbortSignal) {
     const stored = groupBy<AlertRecord, string>(alerts, ({ deploymentId }) => deploymentId)
     const scope = ids ? 'quick' : 'full'
     const isEngineUp = !deps.isStandby
-    const watched = ids ? [] : (await listSafeWatches(deps)).flatMap(({ id, status }) => (status === 'running' ? [] : id))
-    // A recovery may still be unsent when the watch of a Safe ends.
-    const stoppedIds = [...watched, ...alerts.flatMap(({ deploymentId, subject }) => (isSafeWatchSubject(subject) ? deploymentId : []))]
+    const dueIds = ids ? [] : await takeStoppedTurns(deps)
+    // The alerts about a Safe go on between its readings, and a recovery may still be unsent when its watch ends.
+    const stoppedIds = [...dueIds, ...alerts.flatMap(({ deploymentId, subject }) => (isSafeWatchSubject(subject) ? deploymentId : []))]
     const checks = checksOfScan(scope, isEngineUp)
-    const health = await assessDeployments(deps, { ids, stoppedIds, checks, scope, hasDetails: true, isEngineUp })
+    const health = await assessDeployments(deps, { ids, stoppedIds, dueIds, checks, scope, hasDetails: true, isEngineUp })
     const affected = [...health].filter(([id, { findings }]) => findings[0] || stored.has(id))
     const nowMs = clock.nowMs()
     const assessed = (await store.watched(affected.map(([id]) => id))).map((of) => {

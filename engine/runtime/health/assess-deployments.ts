@@ -33,6 +33,8 @@ interface AssessOptions {
   ids?: readonly string[] | undefined
   /** Paused or closed deployments to assess beside all running ones. */
   stoppedIds?: readonly string[]
+  /** The paused or closed deployments that are checked now. The others count with their stored problems. */
+  dueIds?: readonly string[]
   /** The checks to run now. The others count with the results of the engine’s last scan. */
   checks?: readonly Check[]
   scope?: CheckScope
@@ -67,7 +69,7 @@ export async function listTagReads(deps: HealthDeps): Promise<TagRead[]> {
  */
 export async function assessDeployments(
   deps: HealthDeps,
-  { ids, stoppedIds = [], checks = [], scope = 'page', hasDetails, isEngineUp }: AssessOptions = {},
+  { ids, stoppedIds = [], dueIds = [], checks = [], scope = 'page', hasDetails, isEngineUp }: AssessOptions = {},
 ): Promise<Map<string, DeploymentHealth>> {
   if (ids?.length === 0) return new Map()
   const { store, clock } = deps
@@ -88,8 +90,9 @@ export async function assessDeployments(
   )
   const running = deployments.flatMap(({ activity, chainIds }) => (activity.status === 'running' ? { ...activity, chainIds } : []))
   const stopped = activities.flatMap((activity) => (activity.status === 'running' ? [] : { ...activity, chainIds: [] }))
-  const checksOfStopped = checks.filter(({ coversStopped }) => coversStopped && stopped.length > 0)
-  const results = await Promise.all([runChecks(deps, checks, running, scope), runChecks(deps, checksOfStopped, stopped, scope)])
+  const due = stopped.filter(({ id }) => dueIds.includes(id))
+  const checksOfStopped = checks.filter(({ coversStopped }) => coversStopped && due.length > 0)
+  const results = await Promise.all([runChecks(deps, checks, running, scope), runChecks(deps, checksOfStopped, due, scope)])
   const checked = new Map(results.flatMap((found) => [...found]))
   const chainFactsOf = await loadChainFacts(deps)
   const mayHold = deployments.filter(({ activity, plan }) => plan.holders.length > 0 && activity.status !== 'closed')
@@ -110,7 +113,7 @@ export async function assessDeployments(
       ...plan,
       ...installation,
       failovers: failovers.filter(({ noticedMs }) => activity.createdMs <= noticedMs),
-      checked: checked.get(id),
+      checked: checked.get(id) ?? activity.checked,
       chains: chainIds.map((chain) => chainFactsOf(chain, activity)),
       stalls: stalls.filter(({ chain }) => chainIds.includes(chain) || plan.readChains.includes(chain)),
       nodesBehind: lag && { message: describeNodesBehind(lag.name, lag.nodes), sinceMs: lag.sinceMs, chain: lag.chain },

@@ -1,14 +1,33 @@
+import type { Hex } from 'viem'
 import { groupBy } from '../../../protocol/agree/group-by'
 import type { Problem } from '../../../protocol/health/findings/finding'
-import { isWatching, nextClear, SAFE_WATCH_CHECK, type SafeWatch, safeWatchSubjectOf } from '../../../protocol/health/safe-watch'
+import {
+  dueStoppedOf,
+  isWatching,
+  nextClear,
+  SAFE_WATCH_CHECK,
+  type SafeWatch,
+  safeWatchSubjectOf,
+} from '../../../protocol/health/safe-watch'
 import { loadVersion } from '../../runs/load'
 import { type Excesses, readExcesses } from '../../runs/safe/review-running'
 import type { Check, HealthDeps } from './check'
 import { type Checked, graceOf } from './safes'
 
 /** Lists the deployments and chains whose Safes must be read. */
-export const listSafeWatches = async ({ store, clock }: Pick<HealthDeps, 'store' | 'clock'>): Promise<SafeWatch[]> =>
+const listSafeWatches = async ({ store, clock }: Pick<HealthDeps, 'store' | 'clock'>): Promise<SafeWatch[]> =>
   (await store.safeWatches()).filter((watch) => isWatching(watch, clock.nowMs()))
+
+const turns = new WeakMap<HealthDeps['store'], Map<Hex, number>>()
+
+/** Returns the paused and closed deployments whose Safes this scan reads, and records their turn. */
+export async function takeStoppedTurns(deps: Pick<HealthDeps, 'store' | 'clock'>): Promise<Hex[]> {
+  const [readMs, nowMs] = [turns.get(deps.store) ?? new Map<Hex, number>(), deps.clock.nowMs()]
+  const due = dueStoppedOf(await listSafeWatches(deps), readMs, nowMs)
+  for (const id of due) readMs.set(id, nowMs)
+  turns.set(deps.store, readMs)
+  return due
+}
 
 /**
  * Finds what Safes permit beyond a deployment’s needs, for as long as anything is left of its jobs. This takes many more reads than the
@@ -35,9 +54,7 @@ async function checkExcesses(deps: HealthDeps, watch: SafeWatch, { activity, pre
   // Removing a chain from the installation revokes nothing.
   if (!chain) return previous
   const { findings, isClear } = await readExcesses(deps, chain, await loadVersion(deps, activity.id, activity.version), activity.status)
-  // The watch ends only after its problems were stored as ended, or a crash could leave them on the page for good.
-  const hasEnded = isClear && !activity.checked?.some((one) => one.check === SAFE_WATCH_CHECK && one.chain === watch.chain)
-  const clear = nextClear(watch, hasEnded, deps.clock.nowMs())
+  const clear = nextClear(watch, isClear, deps.clock.nowMs())
   if (clear || watch.clear) await deps.store.saveClearSafes(watch, clear)
   return excessProblemsOf({ activity, chain, previous }, findings)
 }
@@ -49,10 +66,11 @@ const EXCESSES: Record<string, Pick<Problem, 'headline' | 'harm' | 'remedy' | 'r
   approval: {
     headline: 'The Safe has a token approval that no allowance limits.',
     remedy: 'Have its signers set the approval to zero.',
-    recovery: 'The Safe no longer has that token approval.',
+    recovery: 'No token approval is left that this deployment made or can misuse.',
   },
   allowance: { headline: 'The Safe still allows a token that this version does not pay.' },
   wider: { headline: 'The Safe has granted a larger allowance than the workflow sets.' },
+  rules: { headline: 'The Safe permits other calls than this version makes.', harm: 'A dishonest quorum could still make them.' },
   left: {
     headline: 'The Safe still grants a job that this deployment no longer uses.',
     harm: 'A dishonest quorum could still spend its allowance.',
@@ -73,8 +91,9 @@ export function excessProblemsOf(on: Checked, findings: Excesses['findings']): P
   const mayAwaitSigners = on.activity.version > 1 || on.activity.status === 'closed'
   return Object.entries(EXCESSES).flatMap(([kind, texts]): Problem[] => {
     const own = findings.filter(({ key }) => key.startsWith(kind))
-    if (!own[0]) return []
     const [subject, message] = [safeWatchSubjectOf(kind, chain), `The permissions of a Safe on ${name} need a review.`]
+    const isKnown = on.previous.some((one) => one.subject === subject)
+    if (!own[0] || (!isKnown && own.every(({ isCovered }) => isCovered))) return []
     const detail = [...new Set(own.map((one) => one.message))].join(' ')
     const grace = mayAwaitSigners && graceOf(on, subject)
     return [{ cause: 'safe_too_wide', subject, chain, message, detail, remedy: own[0].remedy, ...texts, ...grace }]

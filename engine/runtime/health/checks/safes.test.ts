@@ -40,10 +40,17 @@ test.each([
   [['approval a', 'approval b'], 1, ['safe_too_wide']],
   [['approval a', 'signers foreign'], 1, ['safe_too_wide', 'safe_too_wide']],
   [['left a'], 2, [['safe_too_wide', GRACE_MS]]],
+  [['rules'], 2, [['safe_too_wide', GRACE_MS]]],
   [['signers earlier'], 1, []],
 ])('the excesses %j of version %i', (keys, version, expected) => {
   const findings = keys.map((key) => ({ key }))
   expect(causesOf(excessProblemsOf(versionWith({ version }), findings))).toEqual(expected)
+})
+
+test.each(['signers foreign', 'module', 'allowance', 'decimals', 'wider', 'rules'])('a covered %s only keeps its problem open', (key) => {
+  const previous = excessProblemsOf(versionWith({}), [{ key }])
+  const after = (known) => causesOf(excessProblemsOf(versionWith({ status: 'closed' }, known), [{ key, isCovered: true }]))
+  expect([after([]), after(previous)]).toEqual([[], ['safe_too_wide']])
 })
 
 test.each([

@@ -29,6 +29,15 @@ test('the review leaves out the allowances that the grant’s check compares', (
   expect(excessesOf({ account: { allowances: [{ asset: PAID }] }, findings }, true)).toEqual(findings.slice(2))
 })
 
+test.each([
+  [true, true],
+  [false, undefined],
+])('whether other rules and a larger allowance are covered if running is %s', (isRunning, isCovered) => {
+  const findings = [{ key: 'rules' }, { key: `allowance ${PAID}`, code: 'safe_too_wide' }]
+  const excesses = excessesOf({ account: { allowances: [{ asset: PAID }] }, findings }, isRunning)
+  expect(excesses.map((one) => [one.key, one.isCovered])).toEqual(['rules', 'wider'].map((key) => [key, isCovered]))
+})
+
 test('a deployment that needs too many reads fails the review', () => {
   expect(() => requireReadLimit(MAX_SAFE_READS)).not.toThrow()
   expect(() => requireReadLimit(MAX_SAFE_READS + 1)).toThrow(expect.objectContaining({ code: 'safe_unchecked' }))

@@ -27,9 +27,15 @@ export async function accountsOn({ store, catalogue }: ReviewDeps, chain: string
   return (await accountsOf(store).once(bundleId, load)).filter((account) => account.chain === chain)
 }
 
+/**
+ * A finding is covered if another problem reports it now, such as that of a job which is left. It then starts no problem of its own, but keeps
+ * a known one open, so that closing or resuming a deployment announces no recovery.
+ */
+type Excess = GrantFinding & { isCovered?: true }
+
 /** What Safes permit beyond a deployment’s needs. `isClear` says that no job is in use, and that nothing is left of any. */
 export interface Excesses {
-  findings: GrantFinding[]
+  findings: Excess[]
   isClear: boolean
 }
 
@@ -52,14 +58,18 @@ export async function readExcesses(
   return cached(chain, `${id} ${version.n} ${status}`, { maxAgeMs: local ? 0 : reads * AGE_PER_READ_MS, nowMs }, async () => {
     const read = await Promise.all(
       jobs.map(async (job) => {
-        const facts = await readJobFacts(deps, chain, job, { id, terms })
+        // The committee of an unused job is read too, because it can sign for as long as the job is granted.
+        const facts = await readJobFacts(deps, chain, { ...job, isInUse: true }, { id, terms })
         // A paused deployment may keep its grant, but need not have one.
         const isNeeded = isRunning || (status === 'paused' && facts.forwarder === forwarder)
         return { ...job, isInUse: job.isInUse && isNeeded, chainName, facts }
       }),
     )
-    const reviews = reviewGrants(read, { forwarder, isDraft: false, isSimulated: !operatorsOf(terms), nowMs })
-    return { findings: reviews.flatMap((review) => excessesOf(review, isRunning)), isClear: reviews.length === 0 }
+    const context = { forwarder, isDraft: false, isSimulated: !operatorsOf(terms), nowMs }
+    const reviews = reviewGrants(read, context)
+    const left = read.flatMap((job) => (!job.isInUse && job.facts.forwarder === forwarder ? { ...job, isInUse: true } : []))
+    const covered = reviewGrants(left, context).flatMap((review) => excessesOf(review, isRunning).map(cover))
+    return { findings: [...reviews.flatMap((review) => excessesOf(review, isRunning)), ...covered], isClear: reviews.length === 0 }
   })
 }
 
@@ -78,14 +88,18 @@ export function requireReadLimit(reads: number): void {
     })
 }
 
+const cover = (finding: Excess): Excess => ({ ...finding, isCovered: true })
+
 /**
- * Returns a review’s findings. While a deployment runs, `compareGrant` finds the allowances of the coin and of the version’s own tokens with
- * fewer reads, so they are left out. In a pause, those that are too large get the key `wider`.
+ * Returns a review’s findings. The allowances of the coin and of the version’s own tokens count only if they are too large, and get the key
+ * `wider`. While a deployment runs, the check of its grants covers these and the rules, with fewer reads.
  */
-export function excessesOf({ account, findings }: GrantReview, isRunning: boolean): GrantFinding[] {
+export function excessesOf({ account, findings }: GrantReview, isRunning: boolean): Excess[] {
   const compared = [zeroAddress, ...account.allowances.map(({ asset }) => asset)]
-  return findings.flatMap((finding) => {
-    if (!compared.some((asset) => finding.key.startsWith(`allowance ${asset}`))) return finding
-    return !isRunning && finding.code === 'safe_too_wide' ? { ...finding, key: 'wider' } : []
-  })
+  return findings
+    .flatMap((finding) => {
+      if (!compared.some((asset) => finding.key.startsWith(`allowance ${asset}`))) return finding
+      return finding.code === 'safe_too_wide' ? { ...finding, key: 'wider' } : []
+    })
+    .map((finding) => (isRunning && ['wider', 'rules'].includes(finding.key) ? cover(finding) : finding))
 }
