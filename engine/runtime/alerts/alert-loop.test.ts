@@ -40,8 +40,9 @@ test.each([
 test('a paused or closed deployment has only the alerts about what its Safes still permit', () => {
   const states = ['healthy', 'late', 'failing', 'paused', 'closed']
   const alertedIn = (subject: string) => states.filter((state) => isAlerted(state, { subject }))
-  for (const subject of ['', '(chain) safe_not_granted eip155:1']) expect(alertedIn(subject)).toEqual(['healthy', 'late', 'failing'])
-  for (const subject of ['(chain) safe left eip155:1', '(check) safe eip155:1']) expect(alertedIn(subject)).toEqual(states)
+  for (const subject of ['', '(chain) safe_not_granted eip155:1', '(check) safe eip155:1'])
+    expect(alertedIn(subject)).toEqual(['healthy', 'late', 'failing'])
+  expect(alertedIn('(chain) safe left eip155:1')).toEqual(states)
 })
 
 test.each([
