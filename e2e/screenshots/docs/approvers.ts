@@ -40,5 +40,7 @@ export const follow: Example = async ({ page, label, button, save }) => {
   await button('Sign and propose').click()
   await page.goto(await sheet.getByRole('region', { name: 'Link for the approvers' }).innerText())
   await page.getByRole('list', { name: 'Bricks, settings and wires' }).waitFor()
+  // The window ends below the changes.
+  await page.setViewportSize({ width: 1440, height: 760 })
   await save('public/docs/approvers-proposal.png')
 }

@@ -12,5 +12,5 @@ export const follow: Example = async ({ page, label, button, save }) => {
     await button(number === 1 ? 'Invite an operator' : 'Invite another').click()
     await invitations.getByRole('region', { name: `Command of invitation ${number}` }).waitFor()
   }
-  await save('public/docs/operators-invitations.png', invitations)
+  await save('public/docs/operators-invitations.png', invitations.getByRole('list').first())
 }

@@ -4,11 +4,13 @@ import type { Example } from '../reader'
 export const follow: Example = async ({ page, label, button, save }) => {
   const dialog = page.getByRole('dialog')
 
-  await page.setViewportSize({ width: 1200, height: 800 })
+  await page.setViewportSize({ width: 1200, height: 920 })
   await page.goto('/w/new')
   await waitUntilIdle(page)
   for (const name of ['Build step by step', 'Pay a list']) await page.getByRole('button', { name: new RegExp(`^${label(name)}`) }).click()
   await button('Use the demo list').click()
+  for (const [role, column] of Object.entries({ id: 'id', recipient: 'address', amount: 'amount' }))
+    await dialog.getByRole('button', { name: `${label(`Use as ${role}`)}: ${column}`, exact: true }).click()
   await dialog.getByLabel(label('Allowance per day')).waitFor()
   await save('public/docs/payments-guide.png', dialog)
 
