@@ -5,6 +5,8 @@ export const follow: Example = async (reader) => {
   const { page, label, button, save, serve } = reader
   const status = (name: string) => page.locator('main').getByText(label(name), { exact: true }).filter({ visible: true }).first()
   const messages = cardOf(page, label('Messages and uploads'))
+  // The messages are the last in a row of the run’s steps.
+  const steps = messages.locator('..')
 
   const receiver = await serve('Waiting for messages')
   const draft = await draftSentence(reader, 'send ETH/USD')
@@ -28,11 +30,11 @@ export const follow: Example = async (reader) => {
     .first()
     .click()
   await messages.getByText('Next attempt').waitFor()
-  await save('public/docs/messages-retrying.png', messages)
+  await save('public/docs/messages-retrying.png', steps)
 
   await (await serve('Waiting for messages')).printed('ETH/USD is')
   await status('Sent').waitFor()
-  await save('public/docs/messages-sent.png', messages)
+  await save('public/docs/messages-sent.png', steps)
 
   await page.goto(deployment)
   await button('Pause').click()

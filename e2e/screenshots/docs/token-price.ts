@@ -6,8 +6,6 @@ export const follow: Example = async (reader) => {
   const { page, label, save } = reader
   const dialog = page.getByRole('dialog')
 
-  // In a lower window, the list of sources scrolls.
-  await page.setViewportSize({ width: 1440, height: 1200 })
   await startGuide(reader, 'At an interval', 'A URL or a token’s address')
   await dialog.getByRole('button', { name: label('Use the demo token') }).click()
   await dialog.getByText('WETH counts as ETH.').waitFor()
