@@ -34,6 +34,8 @@ export const follow: Example = async (reader) => {
 
   await (await serve('Waiting for messages')).printed('ETH/USD is')
   await status('Sent').waitFor()
+  // The run’s status can change before its steps do.
+  await messages.getByText('done', { exact: true }).waitFor()
   await save('public/docs/messages-sent.png', steps)
 
   await page.goto(deployment)
