@@ -11,6 +11,8 @@ const SEEDS = Array.from(
 /** A share of the full run plays only these workflows, beside those of the regressions. */
 const SHORT_RUN_WORKFLOWS = ['webhookWithIds', 'event', 'listByInterval', 'roundsByForm']
 const PLAYS_ALL = IS_FULL_RUN || Boolean(process.env.PHAT_TEST_SEED_COUNT)
+/** A seed with all workflows takes five minutes alone, and more than the project’s ten beside other test workers. */
+const SEED_TIMEOUT_MS = 30 * 60_000
 const tally = {}
 
 /** The faults are in the assertion’s message, because the report of a test run shortens the compared values. */
@@ -21,10 +23,14 @@ async function expectNoFaults(sequence) {
 
 test.for(REGRESSIONS)('regression %#: $name', expectNoFaults)
 
-test.for(SEEDS)('seed %i: each order is paid once or is an open item, and only payments are announced', (seed) => {
-  const sequence = sampleSequence(seed)
-  return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => PLAYS_ALL || SHORT_RUN_WORKFLOWS.includes(name)) })
-})
+test.for(SEEDS)(
+  'seed %i: each order is paid once or is an open item, and only payments are announced',
+  { timeout: SEED_TIMEOUT_MS },
+  (seed) => {
+    const sequence = sampleSequence(seed)
+    return expectNoFaults({ ...sequence, jobs: sequence.jobs.filter(([name]) => PLAYS_ALL || SHORT_RUN_WORKFLOWS.includes(name)) })
+  },
+)
 
 test('the sequences have reached every situation, and have paid most orders', () => {
   expect(Object.keys(tally)).toEqual(
