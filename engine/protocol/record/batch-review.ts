@@ -20,7 +20,7 @@ export const batchReviewSchema = z.object({
    * `due`: an item is unpaid. `delivered`: the report has been delivered.
    */
   status: z.enum(['due', 'deferred', 'not_due', 'delivered']),
-  /** The ids that this run has paid, and those that were paid before with the same calls. */
+  /** The ids that this run has paid, and those that were paid before with the same calls, or as a later run has read them. */
   paid: z.array(z.string()),
   skipped: z.array(z.string()),
   /** The indices of the items that are not known to be paid as listed. */

@@ -55,6 +55,13 @@ test('a gap in the numbers after a run shows that a later one was deleted', asyn
   expect(await Promise.all(found)).toEqual([true, true, false, false])
 })
 
+test('a run is found by the first bytes of its id, but only in its deployment', async () => {
+  const [{ id, runs }, other] = [await addDeployment(client, { count: 2 }), await addDeployment(client)]
+  const prefix = runs[1].id.slice(0, 28)
+  const found = [store.runNumberByPrefix(id, prefix), store.runNumberByPrefix(other.id, prefix), store.runNumberByPrefix(id, '0xabcdef')]
+  expect(await Promise.all(found)).toEqual([2, null, null])
+})
+
 describe('calls that no run has recorded', () => {
   const chain = 'eip155:1'
   const callOf = (byte: string, fields = {}) => ({

@@ -39,6 +39,8 @@ export interface RunStore {
   /** Applies a change to a run. Returns false, without applying it, if the run’s status is not in `from` or the change was already made. */
   advance(change: RunChange): Promise<boolean>
   run(id: Hex): Promise<RunRecord | null>
+  /** Returns the number of a deployment’s run whose id starts with `prefix`, which is all that the Safe module stores of it. */
+  runNumberByPrefix(deployment: Hex, prefix: Hex): Promise<number | null>
   runs(filter: { deployment?: Hex; before?: number; limit: number }): Promise<RunRecord[]>
   /** Returns a run’s events after `afterSeq` in order, at most `limit` of them. */
   events(run: Hex, afterSeq: number, limit?: number): Promise<RunEvent[]>
@@ -83,6 +85,7 @@ export const agreementSchema = agreementRest.extend({
   set: z.array(observationSchema),
   settled: z.record(z.string(), settledReadSchema),
 })
+const RUN_ID_LENGTH = 66
 const EVENT_TYPES = Object.keys(eventDataSchemas)
 const runEventSchema = z.object({
   seq: z.int(),
@@ -276,6 +279,11 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         [deploymentId, number, slot, version ?? null],
       )
       return rows.length > 0
+    },
+    async runNumberByPrefix(deploymentId, prefix) {
+      // Unlike a pattern, a range uses the index of the ids.
+      const id = { gte: prefix.padEnd(RUN_ID_LENGTH, '0'), lte: prefix.padEnd(RUN_ID_LENGTH, 'f') }
+      return (await db.run.findFirst({ where: { deploymentId, id }, select: { number: true } }))?.number ?? null
     },
     async hasDeletedRunAfter({ deploymentId, number }) {
       const text = 'select 1 from run where deployment_id = $1 and number > $2 having max(number) - $2 > count(*)'

@@ -45,6 +45,22 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
     ],
   },
   {
+    name: 'a dropped report ends after a later run has paid its row as corrected, and again after a restore has lost that run',
+    finalityLag: 20,
+    jobs: [
+      ['listByThreshold', 'nodes'],
+      ['listByInterval', 'simulated workers'],
+    ],
+    rounds: [
+      {},
+      {},
+      { customers: ['order'], disruption: 'drop', endsWhen: 'pending' },
+      { followsDowntime: true, edits: ['amount'] },
+      {},
+      { restore: { round: 3 }, customers: ['outage'] },
+    ],
+  },
+  {
     name: 'a second copy replaces the committee that the installation has registered for the day',
     finalityLag: 20,
     jobs: [['event', 'simulated workers']],

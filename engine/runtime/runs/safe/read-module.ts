@@ -81,7 +81,8 @@ export async function readItems(chain: ModuleReader, batch: SafePayload) {
   )
   const items = batch.items.map((item) => {
     const { isFinal, ...record } = records.get(item.key) ?? UNUSED
-    return { key: item.key, state: stateOfItem(batch, item, record), isByOthers: record.atS !== 0 && !isUsedByRun(batch, record), isFinal }
+    const isByOthers = record.atS !== 0 && !isUsedByRun(batch, record)
+    return { key: item.key, state: stateOfItem(batch, item, record), record, isByOthers, isFinal }
   })
   return { head, items }
 }

@@ -11,6 +11,7 @@ import type { PreparedRun } from '../load'
 import { policyOfRun, ruleOf } from '../policy'
 import { loadSlotResults, pollIntervalMs, type SlotResult } from '../results/slot-results'
 import { loadBatchNames } from './batch-names'
+import { withCorrections } from './corrected-items'
 import { readAllowancesLeft } from './read-budgets'
 import { type ItemReading, readItems } from './read-module'
 import { explainReusedIds } from './reused-ids'
@@ -103,7 +104,8 @@ async function reviewBatch(deps: RuntimeDeps, loaded: PreparedRun, slot: SlotRes
   const status = slot.state === 'delivered' ? 'delivered' : undeliveredStatus
   if (status === 'delivered' && reading.head.number < (settlement?.blockNumber ?? 0n)) return undefined
   const names = await loadBatchNames(deps, loaded, report.slot)
-  return judgeBatch(loaded.bundle, deps.catalogue, { report, batch, status, names, items: reading.items })
+  const items = await withCorrections(deps, loaded, report.node, reading.items)
+  return judgeBatch(loaded.bundle, deps.catalogue, { report, batch, status, names, items })
 }
 
 /** A batch with what the module records of its items. */
