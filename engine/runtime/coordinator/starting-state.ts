@@ -6,6 +6,7 @@ import { RUN_KINDS } from '../../protocol/record/run-status'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
+import { checkCarry } from '../fence/check-carry'
 import { carryState, findPendingCarry } from '../recovery/carry-state'
 import { catchUpState } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
@@ -42,6 +43,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes:
   const writer = generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null
   const pending = await findPendingCarry(deps, loaded, newest, writer)
   if (!pending) return locateState(loaded, newest, writer)
+  await checkCarry(deps, loaded)
   await carryState(deps, loaded, pending)
   return startingState(deps, loaded, nodes)
 }

@@ -2,12 +2,13 @@ import { expect, test } from 'vitest'
 import { triggerItem } from '../../protocol/record/lost-work'
 import { pay, rowGraph } from '../coordinator/queue.fixture'
 import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
+import { loadVersion } from '../runs/load'
 import { idOf, OPERATOR_TERMS } from '../testing/stand-ins.fixture'
 import { CHAIN, openStoredDeployments, RECEIVER } from '../testing/stored-deployments.fixture'
 import { retryIdsOf } from './guarded-calls'
 import { recordUnknownCalls } from './record-calls'
 
-const { store, deploy, depsAt, addRun } = await openStoredDeployments()
+const { store, query, deploy, depsAt, addRun } = await openStoredDeployments()
 const gaps = [{ fromMs: 50, toMs: 100 }]
 const LAST_MS = 100 + 600_000 + RESTORE_SKEW_MS
 
@@ -26,8 +27,24 @@ test.each([
   ['that operators signed before a restore', OPERATOR_TERMS, { gaps, timeMs: LAST_MS }, ['recalled']],
   ['that operators signed after a restore', OPERATOR_TERMS, { gaps, timeMs: LAST_MS + 1 }, ['open']],
 ])('what is stored for a call %s', async (_, terms, call, statuses) => {
-  const loaded = await deploy(rowGraph(pay))
-  expect(await record({ ...loaded, terms: { ...loaded.terms, validityMs: 600_000, ...terms } }, call)).toEqual(statuses)
+  expect(await record(await deploy(rowGraph(pay), { validityMs: 600_000, ...terms }), call)).toEqual(statuses)
+})
+
+const CHANGE_MS = 40
+const LAST_SIMULATED_MS = CHANGE_MS + 600_000 + RESTORE_SKEW_MS
+
+test.each([
+  ['before the change to operators', CHANGE_MS - 1, 'open'],
+  ['while a report of the simulated workers may be valid', LAST_SIMULATED_MS, 'open'],
+  ['after those reports have expired', LAST_SIMULATED_MS + 1, 'recalled'],
+])('what is stored for a lost call that was made %s', async (_, timeMs, status) => {
+  const { id, version, terms } = await deploy(rowGraph(pay), { validityMs: 600_000 })
+  const upgrade = { ...version.signedAct, act: { ...version.signedAct.act, terms: { ...terms, ...OPERATOR_TERMS } } }
+  await query(
+    'insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ($1, 2, $2, $3, $4)',
+    ...[id, version.bundleId, upgrade, CHANGE_MS],
+  )
+  expect(await record({ ...(await loadVersion({ store }, id, 2)), id }, { gaps, timeMs })).toEqual([status])
 })
 
 test.each([

@@ -10,7 +10,7 @@ import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
 import type { RuntimeDeps } from '../deps'
 import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
-import { isPrepared, type LoadedVersion, withVersion } from '../runs/load'
+import { isPrepared, type LoadedVersion, loadVersion, withVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { describeCall } from './describe-call'
 import { isPaidByCopiedIds, retryIdsOf } from './guarded-calls'
@@ -106,11 +106,28 @@ export function isCallOfReport({ slot, work }: Pick<UnknownCall, 'slot' | 'work'
 }
 
 /** Operators’ nodes return their calls and the state after a restore or a transfer, so the calls that they signed before it hold nothing. */
-async function loadRecallRule({ store, gaps = [] }: RuntimeDeps, loaded: LoadedVersion) {
+async function loadRecallRule(deps: RuntimeDeps, loaded: LoadedVersion) {
+  const { store, gaps = [] } = deps
   if (!operatorsOf(loaded.terms)) return () => false
   const transferMs = (await store.transferOf(loaded.deployment.id))?.transfer?.act.expiryMs ?? 0
   const untilMs = recalledUntilMs(loaded, gaps, transferMs)
-  return (timeMs: number) => timeMs <= untilMs
+  const afterMs = await loadSimulatedUntilMs(deps, loaded)
+  return (timeMs: number) => afterMs < timeMs && timeMs <= untilMs
+}
+
+/**
+ * Returns the latest time of a call that simulated workers may have signed before operators took over. Nodes know none of these calls, and
+ * may lack their state. A version that was recovered from the nodes dates from its recovery, because the time of the change is lost.
+ */
+async function loadSimulatedUntilMs(deps: RuntimeDeps, { deployment, version: newest }: LoadedVersion): Promise<number> {
+  // No call is excluded if the first version already has operators.
+  let validityMs = Number.NEGATIVE_INFINITY
+  for (let n = 1; n <= newest.n; n++) {
+    const { terms, version } = await loadVersion(deps, deployment.id, n)
+    if (operatorsOf(terms)) return version.createdMs + validityMs + RESTORE_SKEW_MS
+    validityMs = Math.max(validityMs, terms.validityMs)
+  }
+  return Number.POSITIVE_INFINITY
 }
 
 /** Returns the latest time of a call that a version’s operators have signed before its newest restore or transfer. */

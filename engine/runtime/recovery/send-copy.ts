@@ -5,6 +5,7 @@ import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { RuntimeDeps } from '../deps'
+import { checkCarry } from '../fence/check-carry'
 import { ciphertextsOfTask, deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { locateState, writerOf } from '../runs/state'
@@ -85,7 +86,9 @@ async function carryEarly(deps: RuntimeDeps, loaded: LoadedVersion): Promise<voi
   // After a restore, the nodes may have a newer state.
   await catchUpState(deps, loaded)
   const pending = await loadPendingCarry(deps, loaded)
-  if (pending) await carryState(deps, loaded, pending)
+  if (!pending) return
+  await checkCarry(deps, loaded)
+  await carryState(deps, loaded, pending)
 }
 
 /** Returns the stored state from which the next run would start, or null if that is empty. */

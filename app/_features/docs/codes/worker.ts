@@ -25,8 +25,9 @@ export const workerCodes: CodeGroup = {
     state_unavailable: {
       title: 'Too few operators have confirmed the state',
       cause:
-        'After a transfer or a restore, the newest state of a workflow is on its operators’ nodes. No run starts until enough of those nodes (a quorum) have sent that state back or signed it.',
-      remedy: 'Ask the operators that the message names to check “phat node status”. The next run tries again.',
+        'After a transfer or a restore, the newest state of a workflow is on its operators’ nodes. No run starts until enough of those nodes (a quorum) have sent that state back or signed it. The state of simulated workers is not offered to them while the deployment’s calls are on hold.',
+      remedy:
+        'Ask the operators that the message names to check “phat node status”, or resume calls if they are on hold. The next run tries again.',
     },
     node_owner_refused: {
       title: 'The node does not admit this owner',

@@ -1,5 +1,11 @@
 import type { Sequence } from './sequences.fixture'
 
+/** The second job only puts the operators into every backup, without which nothing can be recovered from their nodes. */
+const CHANGE_TO_KNOWN_OPERATORS: Sequence['jobs'] = [
+  ['webhookWithDedupe', 'simulated workers, then nodes'],
+  ['webhookWithDedupe', 'nodes'],
+]
+
 /** Sequences that once broke the rule. */
 export const REGRESSIONS: (Sequence & { name: string })[] = [
   {
@@ -82,6 +88,28 @@ export const REGRESSIONS: (Sequence & { name: string })[] = [
       { disruption: 'refusals' },
       { customers: ['outage', 'outage', 'outage', 'none'], edits: ['recipient', 'cancel', 'cancel', 'amount'] },
       { owners: ['attendOldest'], customers: ['none', 'none', 'none', 'change'] },
+    ],
+  },
+  {
+    name: 'a restore loses the last payment of simulated workers and the change to operators, and the sender repeats its message',
+    finalityLag: 20,
+    jobs: CHANGE_TO_KNOWN_OPERATORS,
+    rounds: [
+      { customers: ['order', 'none'], endsWhen: 'pending' },
+      { owners: ['nameOperators'] },
+      { restore: { round: 0 }, customers: ['change'] },
+    ],
+  },
+  {
+    name: 'the admin restores a backup from before the change to operators, and then a newer one whose state they have not taken over',
+    finalityLag: 20,
+    jobs: CHANGE_TO_KNOWN_OPERATORS,
+    rounds: [
+      { customers: ['order', 'none'] },
+      { customers: ['order', 'none'], endsWhen: 'pending' },
+      { owners: ['nameOperators'] },
+      { restore: { round: 1 } },
+      { restore: { round: 3 }, customers: ['change'] },
     ],
   },
 ]
