@@ -58,7 +58,11 @@ export function SubstrateBody({ chain, children }: { chain: SubstrateChainInfo; 
 function RelayerCard({ chain: { relayer, token, name, local } }: { chain: SubstrateChainInfo }) {
   const relayerTexts = texts.relayer
   return (
-    <Card title={relayerTexts.title} hint={relayerTexts.hint} end={<TextLink href="/docs/substrate-accounts#fees-and-deposits">{relayerTexts.costs}</TextLink>}>
+    <Card
+      title={relayerTexts.title}
+      hint={relayerTexts.hint}
+      end={<TextLink href="/docs/substrate-accounts#fees-and-deposits">{relayerTexts.costs}</TextLink>}
+    >
       {relayer ? (
         <div className="flex gap-4">
           {!local && <QrCode text={relayer.address} label={relayerTexts.scan} className="size-28 shrink-0 rounded-2 border border-line" />}
