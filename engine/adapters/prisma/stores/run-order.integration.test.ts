@@ -62,6 +62,12 @@ test('a run is found by the first bytes of its id, but only in its deployment', 
   expect(await Promise.all(found)).toEqual([2, null, null])
 })
 
+test('the number of a run that was recovered from the nodes says nothing about its order', async () => {
+  const { id, runs } = await addDeployment(client, { count: 2 })
+  await client.query(`insert into recovered_call (run_id, slot, deployment_id, call) values ($1, 0, $2, '{}')`, [runs[1].id, id])
+  expect(await store.runNumberByPrefix(id, runs[1].id.slice(0, 28))).toBeNull()
+})
+
 describe('calls that no run has recorded', () => {
   const chain = 'eip155:1'
   const callOf = (byte: string, fields = {}) => ({

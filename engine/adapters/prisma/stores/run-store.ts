@@ -39,7 +39,10 @@ export interface RunStore {
   /** Applies a change to a run. Returns false, without applying it, if the run’s status is not in `from` or the change was already made. */
   advance(change: RunChange): Promise<boolean>
   run(id: Hex): Promise<RunRecord | null>
-  /** Returns the number of a deployment’s run whose id starts with `prefix`, which is all that the Safe module stores of it. */
+  /**
+   * Returns the number of a deployment’s run whose id starts with `prefix`, which is all that the Safe module stores of it. Returns null for
+   * a run that was recovered from the nodes, because its number only says when it was recovered.
+   */
   runNumberByPrefix(deployment: Hex, prefix: Hex): Promise<number | null>
   runs(filter: { deployment?: Hex; before?: number; limit: number }): Promise<RunRecord[]>
   /** Returns a run’s events after `afterSeq` in order, at most `limit` of them. */
@@ -283,7 +286,10 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     async runNumberByPrefix(deploymentId, prefix) {
       // Unlike a pattern, a range uses the index of the ids.
       const id = { gte: prefix.padEnd(RUN_ID_LENGTH, '0'), lte: prefix.padEnd(RUN_ID_LENGTH, 'f') }
-      return (await db.run.findFirst({ where: { deploymentId, id }, select: { number: true } }))?.number ?? null
+      const run = await db.run.findFirst({ where: { deploymentId, id }, select: { id: true, number: true } })
+      if (!run) return null
+      const isRecovered = (await db.recoveredCall.count({ where: { runId: run.id } })) > 0
+      return isRecovered ? null : run.number
     },
     async hasDeletedRunAfter({ deploymentId, number }) {
       const text = 'select 1 from run where deployment_id = $1 and number > $2 having max(number) - $2 > count(*)'
