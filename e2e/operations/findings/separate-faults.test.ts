@@ -111,3 +111,14 @@ test.each([
     ...recoveries,
   ])
 })
+
+test('with three faults at once, each recovery is sent when its own fault ends', () => {
+  const { recoveries } = scan(
+    [
+      [brokenMessage, 0, 50],
+      [twoLateWrites(OTHER, 40, 10, 100), 30, 999],
+    ],
+    EVERY_MINUTE,
+  )
+  expect(recoveries.map(({ minute, code }) => `${minute} ${code}`)).toEqual(['50 effect_failed', '70 write_late', '130 write_late'])
+})

@@ -34,7 +34,9 @@ export function withSeparateFaults(problems: readonly Problem[], facts: Reads & 
     // A fault keeps the subject of its open alert, which would otherwise announce a recovery.
     if (secondMs !== null && beganTogether(secondMs, problem.sinceMs)) return SECOND_SUBJECT
     const taken = new Set(subjects.values())
-    const isSecond = taken.has('') || (!taken.has(SECOND_SUBJECT) && followsSecond(problem))
+    // A third fault takes the empty subject only once the first fault’s alert has ended, or that fault would never recover.
+    const canTakeFirst = taken.has(SECOND_SUBJECT) && firstMs === null
+    const isSecond = taken.has('') || (followsSecond(problem) && !canTakeFirst)
     const [, shared] = [...subjects].find(([earlier]) => isSameFault(earlier, problem)) ?? []
     return shared ?? (isSecond ? SECOND_SUBJECT : '')
   }
