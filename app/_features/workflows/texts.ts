@@ -93,6 +93,7 @@ export const workflowTexts = {
   exportFailed: 'Not exported',
   import: {
     failed: 'Nothing was imported',
+    empty: 'The file is empty.',
     fixAtPosition: 'Fix the error at that position, or export the file again.',
     lossy: 'Partly imported',
     remedies: {

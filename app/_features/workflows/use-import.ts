@@ -49,6 +49,7 @@ export function useCreate(): Creation {
 
   async function importSource(source: DraftSource) {
     if (looksLikeJob(source.text, source.fileName)) return draft(source)
+    if (source.text.trim() === '') throw importError('empty', texts.empty, texts.otherwise)
     const { resolveImport, brickPreviewPath } = await loadImportParser()
     const found = await resolveImport(source.text)
     if (found.kind === 'template') return navigate(found.path)

@@ -121,8 +121,8 @@ export const workflowCodes: CodeGroup = {
     },
     empty: {
       title: 'Nothing to import',
-      cause: 'The import field is empty.',
-      remedy: 'Paste a share link or the content of an exported file.',
+      cause: 'The imported file is empty.',
+      remedy: 'Export the workflow again, and import that file.',
     },
     empty_graph: {
       title: 'The workflow is empty',

@@ -30,7 +30,7 @@ const SUBJECTS = {
     ['deploy-settings', 'Deploy settings', 'Wallets, the stake, who runs a deployment, and a feed’s controller and history.'],
     ['mainnet-checklist', 'Mainnet checklist', 'What each item of the go-live checklist needs, and how to waive one.'],
     ['redeploying', 'Redeploying and rolling back', 'Deploy a new version, keep its state, roll back, or move a feed.'],
-    ['pausing', 'Pause, resume or close a deployment', 'Pause, resume or close a deployment, cancel a run, or freeze a feed group.'],
+    ['pausing', 'Pause, resume or close a deployment', 'Pause, resume or close a deployed workflow, cancel a run, or freeze a feed group.'],
   ],
   'Triggers and messages': [
     ['scheduling', 'Scheduling and concurrency', 'When scheduled runs start, wait or are skipped: jitter, downtime and time zones.'],
