@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import { triggerItem } from '../../protocol/record/lost-work'
 import { pay, rowGraph } from '../coordinator/queue.fixture'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import { loadVersion } from '../runs/load'
 import { idOf, OPERATOR_TERMS } from '../testing/stand-ins.fixture'
 import { CHAIN, openStoredDeployments, RECEIVER } from '../testing/stored-deployments.fixture'

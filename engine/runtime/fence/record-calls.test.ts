@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import { workOf } from '../../protocol/settle/payload/work'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import { addressOf } from '../testing/stand-ins.fixture'
 import { ANY_SLOT, isCallOfReport, isUnsignedEnd, recalledUntilMs } from './record-calls'
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { CHAINS, catalogue, workflowOf } from '../../protocol/delivery/workflows.fixture'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import { MAX_CURSOR_AGE_MS, openCursors, startOf, unsearchedGapOf } from './scan-cursor'
 
 const gaps = [

@@ -1,6 +1,6 @@
 import type { CallScan } from '../../adapters/prisma/store'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import type { RuntimeDeps } from '../deps'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import type { LoadedVersion } from '../runs/load'
 import { guardedWritesOf } from './guarded-calls'
 

@@ -1,11 +1,11 @@
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import { sentMsOf } from '../../protocol/attest/report-time'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import type { Trigger } from '../../protocol/schedule/due'
 import { waitAtMost } from '../async/wait-at-most'
 import type { RuntimeDeps } from '../deps'
 import { listLostDeliveries } from '../relayer/lost-deliveries'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 import { deploymentOfTask, type LoadedRun } from '../runs/load'
 import { targetReaderOf } from '../runs/target-reader'
 

@@ -4,13 +4,13 @@
 import type { Hex } from 'viem'
 import type { Chain, RestoreGap, RunRecord, SignedDelivery } from '../../interfaces'
 import { deliverableUntilMs } from '../../protocol/delivery/deliverable-until'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 import { isChainRateLimit } from '../../protocol/settle/chain-rate-limit'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { chainOf, type RuntimeDeps } from '../deps'
 import { listPastMarks } from '../runs/history/past-marks'
 import type { LoadedVersion } from '../runs/load'
-import { RESTORE_SKEW_MS } from './restore-skew'
 import { searchDeliveries } from './search-deliveries'
 
 type Target = Pick<SignedDelivery, 'chain' | 'anchor' | 'receiver'>

@@ -2,8 +2,8 @@ import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import type { Chain, DrawnSet, RestoreGap } from '../../interfaces'
+import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import { signersHash } from '../../protocol/settle/encode'
-import { RESTORE_SKEW_MS } from '../relayer/restore-skew'
 
 /** The highest version that the database can store for a signer set. */
 export const MAX_SET_VERSION = 2 ** 31 - 1

@@ -2,9 +2,9 @@
 
 import type { Hex } from 'viem'
 import type { RestoreGap } from '../../../interfaces'
+import { RESTORE_SKEW_MS } from '../../../protocol/health/restore-skew'
 import { paymentIdOf } from '../../../workflow/compile/payment-id'
 import type { RuntimeDeps } from '../../deps'
-import { RESTORE_SKEW_MS } from '../../relayer/restore-skew'
 import type { PreparedRun } from '../load'
 import { agreementOf, outcomeOf } from '../outcome'
 import { isStepPolled } from './list-job'
