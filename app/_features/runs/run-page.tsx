@@ -107,7 +107,7 @@ export function RunBody({ live, run, chains, substrateChains, verified, checks }
   const format = formatOf(bundle, brick, substrateChains)
   const verdict = verdictOf(verified, checks)
   const effects = !writesToNoChain(bundle) && <EffectsPanel view={view} run={run} />
-  // A message that is in trouble has a button, or explains why the run waits.
+  // A message that is failing has a button, or explains why the run waits.
   const leadsWithEffects = run.effects.some(({ status, tries }) => status === 'failed' || (status === 'pending' && tries > 0))
   return (
     <PageBody>

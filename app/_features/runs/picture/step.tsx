@@ -50,7 +50,7 @@ export function Step({ title, badge, summary, progress: { state, tookMs }, class
   )
 }
 
-/** What stands in a step that has nothing to show, and says why. */
+/** The placeholder of an empty step, which says why it is empty. */
 export const Placeholder = ({ children }: { children: ReactNode }) => (
   <div className="wrap-anywhere rounded-3 border border-line-strong border-dashed px-4 py-3 text-ink-2 text-xs">{children}</div>
 )
