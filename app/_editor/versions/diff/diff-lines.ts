@@ -17,7 +17,11 @@ export const diffLines = (before: string, after: string): DiffSpan[] => diffToke
 /** Compares two lines word by word. Concatenating the spans of one side gives that side’s text. */
 export const diffWords = (before: string, after: string): DiffSpan[] => mergeSpans(diffTokens(splitWords(before), splitWords(after)))
 
-const splitWords = (text: string): string[] => text.match(/[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu) ?? []
+/** A number is one word with its sign, separators, exponent and suffix, because a part of it would read as another number. */
+const NUMBER = /(?:(?<![\p{L}\p{N}_])[-−]?\.?)?\d+(?:\.\d+|,\d{3})*(?:[eE][-−+]\d)?[\p{L}\p{N}_]*/u
+const WORD = new RegExp(String.raw`${NUMBER.source}|[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]`, 'gu')
+
+const splitWords = (text: string): string[] => text.match(WORD) ?? []
 
 const mark = (kind: DiffSpan['kind'], tokens: string[]): DiffSpan[] => tokens.map((text) => ({ kind, text }))
 

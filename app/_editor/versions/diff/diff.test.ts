@@ -123,6 +123,23 @@ describe('the difference of two texts', () => {
     expect(stretches.filter(({ kind }) => kind === 'same').map(({ text }) => text)).toEqual(kept)
   })
 
+  it.each([
+    ['0.1', '1'],
+    ['2.5', '2.75'],
+    ['-5', '5'],
+    ['.5', '5'],
+    ['1,000', '1,000,000'],
+    ['1e-5', '1e-6'],
+    ['0.5s', '5s'],
+  ])('marks the whole number when %s becomes %s', (before, after) => {
+    expect(diffWords(`by ${before} %`, `by ${after} %`)).toEqual([
+      { kind: 'same', text: 'by ' },
+      { kind: 'removed', text: before },
+      { kind: 'added', text: after },
+      { kind: 'same', text: ' %' },
+    ])
+  })
+
   it('keeps what is the same', () => {
     expect(diffWords('return price * 2', 'return price + 2')).toEqual([
       { kind: 'same', text: 'return price ' },
