@@ -57,7 +57,7 @@ test('the installation performs the effects, also of a run whose details are pru
   const effect = { step: 'tell', tries: 0, worker: ZERO, detail: 'Sent.', remedy: '', nextAttemptMs: null, updatedMs: 0 }
   const sent: Run = { ...run, effects: [{ ...effect, status: 'done' }] }
   for (const html of [render(sent, settled), render({ ...sent, clearedMs: 1 })]) {
-    expect(html).toContain('Sent. · by this installation')
+    expect(html).toContain('By this installation')
     expect(html).not.toContain(ZERO)
   }
 })

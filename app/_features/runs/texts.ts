@@ -206,7 +206,7 @@ export const runTexts = {
     reportsValid: (until: string) => `Until ${until}, the upload can be sent again, and the run then writes to the chain.`,
     reportsExpired: (since: string) => `The reports expired at ${since}. Start a new run instead.`,
     tries: (count: number) => (count === 1 ? '1 attempt failed' : `${count} attempts failed`),
-    by: (worker: string) => `by ${worker}`,
+    by: (worker: string) => `By ${worker}`,
   },
   verified: {
     label: 'Proof',

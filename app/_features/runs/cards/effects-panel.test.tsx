@@ -27,7 +27,7 @@ test('an effect that is being retried shows its error, its attempts and the next
 
 test('an effect that is done names its worker, and no next attempt', () => {
   const html = render([{ ...row, status: 'done', worker: '0xabc', detail: 'Sent to hooks.example.com.', nextAttemptMs: null }])
-  expect(html).toContain('Sent to hooks.example.com. · by 0xabc')
+  for (const line of ['Sent to hooks.example.com.', 'By 0xabc · 2 attempts failed']) expect(html).toContain(`>${line}<`)
   expect(html).not.toContain('Next attempt')
 })
 

@@ -68,6 +68,7 @@ export function EffectList({ view, run }: { view: RunView; run: EffectsRun }) {
         const document = documents.get(step)
         // The URI is shortened here, because `StoredDocument` shows it in full below.
         const line = document ? detail.replace(document.uri, shortenId(document.uri, 14, 4)) : detail
+        const attempts = [worker !== null && texts.by(nameOf(worker)), tries > 0 && texts.tries(tries)].filter(Boolean).join(' · ')
         return (
           <li key={step} className="flex flex-col gap-0.5">
             {step === firstUnsigned && <span className="mb-1 text-ink-2">{UNSIGNED_NOTICE}</span>}
@@ -77,9 +78,8 @@ export function EffectList({ view, run }: { view: RunView; run: EffectsRun }) {
               </span>
               <ToneText tone={TONES[state]}>{texts.states[state]}</ToneText>
             </span>
-            <span className="break-words text-ink-2">
-              {[line, worker === null ? '' : texts.by(nameOf(worker)), tries > 0 ? texts.tries(tries) : ''].filter(Boolean).join(' · ')}
-            </span>
+            {line && <span className="break-words text-ink-2">{line}</span>}
+            {attempts && <span className="break-words text-ink-3">{attempts}</span>}
             {document && <StoredDocument id={run.id} step={step} document={document} view={view} />}
             {nextAttemptMs !== null && <span>{texts.nextAttempt(formatUtc(nextAttemptMs))}</span>}
             {status === 'failed' && run.role !== 'viewer' && (
