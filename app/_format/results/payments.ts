@@ -40,3 +40,14 @@ function sumOf(amounts: readonly string[]): string {
   const digits = String(sum).padStart(scale + 1, '0')
   return `${digits.slice(0, -scale)}.${digits.slice(-scale)}`
 }
+
+/** How the released versions of Safe calls describe a token transfer. They cannot read a symbol, so they give the token’s address. */
+const TRANSFER = /^Send (\S+) of the token (0x[0-9a-fA-F]{40}) to /
+
+/** Names the token in a transfer’s description as the table of payments does, if the payments agree on its symbol. */
+export const withTokenSymbol = (call: string, payments: readonly Asset[]): string =>
+  call.replace(TRANSFER, (unchanged, amount: string, address: string) => {
+    const [first, ...others] = payments.filter(({ token }) => token?.toLowerCase() === address.toLowerCase())
+    const isKnown = first?.symbol !== undefined && others.every(({ symbol }) => symbol === first.symbol)
+    return isKnown ? `Send ${amount} ${unitOf(first, tokensOf(payments))} to ` : unchanged
+  })

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { TransactionLink } from '@/app/_features/chains/transaction-link'
 import { centsOf, formatCents } from '@/app/_format/gas'
+import { withTokenSymbol } from '@/app/_format/results/payments'
 import type { ChainInfo, Run, RunSettlement, SubstrateChainInfo } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
@@ -151,7 +152,7 @@ function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | unde
     ...(row?.calls ?? []).map((call, index) => ({
       id: `call:${index}`,
       name: texts.listedCall(index + 1),
-      value: <span className="wrap-anywhere">{call}</span>,
+      value: <span className="wrap-anywhere">{withTokenSymbol(call, run.payments ?? [])}</span>,
     })),
     !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
       ? { id: 'mark', name: texts.mark, value: texts.newerOnly }
