@@ -17,6 +17,16 @@ export interface StatusLabel {
 /** Returns the name that people know a member by: an operator’s name, or a simulated worker’s city. */
 export const nameOf = ({ operator, city }: Pick<MemberView, 'operator' | 'city'>): string => operator ?? city
 
+/** Numbers the simulated workers that share a city, in committee order: “Frankfurt 1”, “Frankfurt 2”. The result is only for display. */
+export function withNumberedCities(view: RunView): RunView {
+  const members = view.members.map((member) => {
+    const sameCity = view.members.filter(({ city }) => city === member.city)
+    const isAmbiguous = member.operator === undefined && sameCity.length > 1
+    return isAmbiguous ? { ...member, city: `${member.city} ${sameCity.indexOf(member) + 1}` } : member
+  })
+  return { ...view, members }
+}
+
 /** Whether a run ended before it had a committee, for example because its operators could not be registered. It then has no evidence. */
 export const endedWithoutCommittee = ({ status, committee, missing }: RunView): boolean =>
   status.kind === 'ended' && !committee && missing.length === 0

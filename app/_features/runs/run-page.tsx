@@ -31,7 +31,7 @@ import { RunPicture } from './picture/run-picture'
 import { formatOf, hasDetails, isRunByOperators, readAgreed, readBundleParts, writesToNoChain } from './read-run'
 import { ResultLead, RunPayments } from './result/result-card'
 import { RunHeader } from './run-header'
-import { endedWithoutCommittee, mainBrick, observedValues } from './run-labels'
+import { endedWithoutCommittee, mainBrick, observedValues, withNumberedCities } from './run-labels'
 import { RunSkeleton } from './run-skeleton'
 import { runTexts } from './texts'
 import { isRunFinal, type LiveRun, useRun } from './use-run'
@@ -99,7 +99,8 @@ export function RunBody({ live, run, chains, substrateChains, verified, checks }
   const bundle = useMemo(() => readBundleParts(run.bundle), [run.bundle])
   const [chosenBrick, setBrick] = useState<string>()
   const isDetailed = hasDetails(run)
-  const view = isDetailed ? live.view : { ...live.view, agreement: readAgreed(run) }
+  const liveView = useMemo(() => withNumberedCities(live.view), [live.view])
+  const view = isDetailed ? liveView : { ...liveView, agreement: readAgreed(run) }
   const hasOperators = isRunByOperators(run)
   const hasPicture = !(isDetailed && endedWithoutCommittee(view))
   const hasCommittee = isDetailed && view.committee !== undefined

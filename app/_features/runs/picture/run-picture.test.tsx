@@ -51,6 +51,13 @@ test('a run shows its result, and then its sources, workers, agreement, chain an
   expect(text).not.toContain('Attestation')
 })
 
+test('workers in the same city are numbered, and the others are not', () => {
+  const events = JSON.parse(JSON.stringify(sampleRuns.settled).replaceAll('Singapore', 'Frankfurt'))
+  const html = render(run, events)
+  for (const name of ['Frankfurt 1', 'Frankfurt 2', 'Helsinki']) expect(html).toContain(`>${name}<`)
+  expect(html).not.toContain('>Frankfurt<')
+})
+
 test('a run without sources starts at its trigger', () => {
   expect(unfoldedText(render(run, sampleRuns.settled))).toMatch(/Trigger.*Workers/)
 })
