@@ -136,7 +136,7 @@ test('a dollar feed from a token’s address takes six bricks and at most 15 act
   await act(chain.click())
   await act(page.getByRole('option', { name: 'Local chain' }).click())
   await expect(dialog.getByRole('checkbox', { name: /pool/, checked: true })).toHaveCount(2)
-  await expect(dialog.getByText('WETH counts as ETH.')).toHaveCount(1)
+  await expect(dialog.getByText('WETH counts as ETH.')).toBeInViewport()
   await click(dialog, /^Add \d sources$/)
   await click(guide, /^It moved, or time is up/)
   await click(guide, /^A price feed/)

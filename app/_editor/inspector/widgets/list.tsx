@@ -23,19 +23,24 @@ export function ListWidget(props: WidgetProps & { Inner: ComponentType<WidgetPro
   const items: readonly Json[] = Array.isArray(shown) ? shown : []
   const choices = field.schema.items?.enum
   const title = nameOf(field)
+  // Half of the inspector’s width has no room for a price beside a name, so two columns show each note below its choice.
+  const hasTwoColumns = choices !== undefined && choices.length > MAX_SINGLE_COLUMN
   if (choices)
     return (
       <WidgetFrame props={props} group hint={widgetTexts.itemsOf(items.length, choices.length)}>
-        <div className={cx('grid rounded-2 border border-line bg-field py-0.5', choices.length > MAX_SINGLE_COLUMN && 'grid-cols-2')}>
+        <div className={cx('grid rounded-2 border border-line bg-field py-0.5', hasTwoColumns && 'grid-cols-2')}>
           {choices.map((choice) => (
-            <div key={choice} className="flex min-w-0 items-center justify-between gap-2 px-2.5">
+            <div key={choice} className={cx('flex min-w-0 px-2.5', hasTwoColumns ? 'flex-col' : 'items-center justify-between gap-2')}>
               <Checkbox
                 checked={items.includes(choice)}
                 onCheckedChange={(on) => onChange(choices.filter((one) => (one === choice ? on : items.includes(one))))}
                 label={field.schema.items?.names?.[choice] ?? formatName(choice)}
               />
               {items.includes(choice) && seen.notes?.[choice] !== undefined && (
-                <span className="figures min-w-0 flex-1 truncate text-right text-2xs text-ink-3" title={seen.notes[choice]}>
+                <span
+                  className={cx('figures truncate text-2xs text-ink-3', hasTwoColumns ? 'pb-0.5 pl-5.5' : 'min-w-0 flex-1 text-right')}
+                  title={seen.notes[choice]}
+                >
                   {seen.notes[choice]}
                 </span>
               )}

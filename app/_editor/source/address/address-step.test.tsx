@@ -49,3 +49,13 @@ test.each([
   const html = renderToStaticMarkup(<AddressStep state={{ problem: { causeCode }, answers: { call: '' } }} target={{}} />)
   expect(html.includes(`placeholder="${texts.maxAge.example}"`)).toBe(isAsked)
 })
+
+test('the assumptions of the chosen sources are in the footer, which stays in view', () => {
+  const result = { candidates: [{ ...candidate, assumptions: ['WETH counts as ETH.'] }], questions: [], notes: [] }
+  const html = renderToStaticMarkup(
+    <TooltipProvider>
+      <AddressStep state={{ answers: {}, result }} target={targetOf([])} />
+    </TooltipProvider>,
+  )
+  expect(html).toMatch(/<footer.*WETH counts as ETH.*Add the source/)
+})

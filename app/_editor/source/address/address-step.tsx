@@ -132,13 +132,6 @@ function Found({ state, target, result, onAdd, onClose, children }: Props & { re
           <Checkbox checked={takesLower} label={texts.mixed.lower} onCheckedChange={setTakesLower} />
         </Notice>
       )}
-      {assumptions.length > 0 && (
-        <Notice tone="info" title={texts.assumptions}>
-          {assumptions.map((assumption) => (
-            <p key={assumption}>{assumption}</p>
-          ))}
-        </Notice>
-      )}
       {!problem && result.notes.length > 0 && (
         <ul aria-label={texts.notes} className="flex flex-col gap-1 text-ink-2 text-xs wrap-anywhere">
           {[...new Set(result.notes)].map((note) => (
@@ -148,6 +141,7 @@ function Found({ state, target, result, onAdd, onClose, children }: Props & { re
       )}
       {children}
       <StepFooter>
+        {assumptions.length > 0 && <Assumptions assumptions={assumptions} />}
         <Button variant="ghost" onClick={onClose}>
           {sourceTexts.cancel}
         </Button>
@@ -162,3 +156,15 @@ function Found({ state, target, result, onAdd, onClose, children }: Props & { re
     </>
   )
 }
+
+/** What the user confirms by adding the sources. It has a row in the footer, so that it is in view whenever the button is. */
+const Assumptions = ({ assumptions }: { assumptions: readonly string[] }) => (
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, and a keyboard must be able to scroll it
+  <div tabIndex={0} className="max-h-[25dvh] w-full overflow-y-auto">
+    <Notice tone="info" title={texts.assumptions}>
+      {assumptions.map((assumption) => (
+        <p key={assumption}>{assumption}</p>
+      ))}
+    </Notice>
+  </div>
+)
