@@ -32,3 +32,12 @@ it('draws what is held after one write', () => {
   expect(show(line('BTC/USD', 1, '102000.00'), line('ETH/USD', 2, '3400.00')).match(/<svg/g)).toHaveLength(2)
   expect(show()).toBe('')
 })
+
+it.each([
+  [1_000, ['00:00', 'now']],
+  [120_000, ['00:00', '00:01', 'now']],
+])('labels each time once on an axis of %i ms', (spanMs, labels) => {
+  const feed = line('ETH/USD', 1, '3400.00', '3410.00')
+  const markup = show({ ...feed, values: feed.values.map((value, at) => ({ ...value, atMs: at * spanMs })) })
+  expect(markup.split('<figcaption')[1]?.match(/\d\d:\d\d|now/g)).toEqual(labels)
+})

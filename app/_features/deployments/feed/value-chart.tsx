@@ -62,6 +62,7 @@ function ValueChart({ line: { values, description, band }, sources, isOld, until
   const among = chart.marks.map(({ amount }) => amount)
   const labelOf = (amount: string) => formatNumber(amount, { short: true, among })
   const [from, to] = [chart.times[0]?.atMs ?? 0, chart.times.at(-1)?.atMs ?? 0]
+  const timeLabels = chart.times.map(({ x, atMs }) => (x === 100 && !isOld ? texts.now : formatChartTime(atMs, to - from)))
   const sourcesName = texts.sources(sources?.isAveraged === true)
   const labelLength = Math.max(...among.map((amount) => labelOf(amount).length))
   return (
@@ -113,8 +114,8 @@ function ValueChart({ line: { values, description, band }, sources, isOld, until
         )}
       </div>
       <figcaption className="figures mt-1 flex justify-between text-2xs text-ink-3">
-        {chart.times.map(({ x, atMs }) => (
-          <span key={x}>{x === 100 && !isOld ? texts.now : formatChartTime(atMs, to - from)}</span>
+        {chart.times.map(({ x }, index) => (
+          <span key={x}>{timeLabels[index] !== timeLabels[index - 1] && timeLabels[index]}</span>
         ))}
       </figcaption>
       {chart.lastSource && (
