@@ -16,7 +16,7 @@ export const follow: Example = async (reader) => {
   await button('Open in the editor').click()
   await deployWithThrowawayKey(reader)
   await button('Run now').click()
-  await receiver.printed('ETH/USD is')
+  await receiver.printed('The price is')
   await status('Sent').waitFor()
   const deployment = page.url()
 
@@ -32,7 +32,7 @@ export const follow: Example = async (reader) => {
   await messages.getByText('Next attempt').waitFor()
   await save('public/docs/messages-retrying.png', steps)
 
-  await (await serve('Waiting for messages')).printed('ETH/USD is')
+  await (await serve('Waiting for messages')).printed('The price is')
   await status('Sent').waitFor()
   // The run’s status can change before its steps do.
   await messages.getByText('done', { exact: true }).waitFor()

@@ -102,3 +102,11 @@ it('drafts the manual’s threshold alert with Hysteresis, and leaves no questio
   expect(graph?.nodes.map(({ brick }) => brick)).toContain('hysteresis')
   expect(questions).toEqual([])
 })
+
+it.each([
+  ['send ETH/USD to slack every hour', /^The price is {{value}}$/],
+  ['slack if eth is above 40', /^ETH\/USD is above 40: {{value}}$/],
+  ['send the temperature in Oslo to slack every hour', /Oslo is {{value}} °C$/],
+])('words the message of “%s”', (text, message) => {
+  expect(draft(text).graph?.nodes.find(({ brick }) => brick === 'notify')?.config.message).toMatch(message)
+})

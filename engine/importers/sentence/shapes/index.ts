@@ -12,7 +12,7 @@ import { json } from './json'
 import { drawKeeper } from './keeper'
 import { drawThresholds } from './lines'
 import { drawMove } from './move'
-import { drawNotify } from './notify'
+import { drawNotify, type MessageSubject } from './notify'
 import { price } from './price'
 import { drawSchedule } from './schedule'
 import { drawTransfer } from './transfer'
@@ -144,12 +144,7 @@ function resolveDestination({ interview, reading }: Drafting): string {
   return interview.settle(destinationTopic)
 }
 
-function drawActions(
-  drafting: Drafting,
-  destination: string,
-  subject: { name: string; unit?: string },
-  all: Branch[],
-): Graph['meta']['targets'] {
+function drawActions(drafting: Drafting, destination: string, subject: MessageSubject, all: Branch[]): Graph['meta']['targets'] {
   const { interview, reading, sketch } = drafting
   const windowMs = reading.slots.has('limit') ? interview.settle(limitTopic) : undefined
   const branches = all.map(

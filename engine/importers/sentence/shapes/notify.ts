@@ -3,7 +3,7 @@ import type { GraphNode } from '../../../workflow/graph/graph'
 import type { Topic } from '../ask/interview'
 import { matching, readTyped, readUrl } from '../ask/typed'
 import { channelOf } from '../read/action'
-import type { Branch, Drafting } from './drafting'
+import type { Branch, Drafting, Subject } from './drafting'
 
 /** Notify’s channels, and what each is called. */
 export const CHANNELS: Readonly<Record<string, string>> = {
@@ -19,8 +19,11 @@ const HOOKS: Record<string, string> = {
   slack: 'https://hooks.slack.com/services/{secret:SLACK_HOOK}',
 }
 
+/** What a message is about. */
+export type MessageSubject = Pick<Subject, 'name' | 'unit' | 'quote'>
+
 /** Adds one Notify brick for each branch and channel. */
-export function drawNotify(drafting: Drafting, { name, unit }: { name: string; unit?: string }, branches: Branch[]): void {
+export function drawNotify(drafting: Drafting, { name, unit, quote }: MessageSubject, branches: Branch[]): void {
   const { interview, reading, sketch } = drafting
   const [unsent] = reading.all('unsent')
   const channels = interview.settle<string[]>({
@@ -30,13 +33,14 @@ export function drawNotify(drafting: Drafting, { name, unit }: { name: string; u
     read: (text) => readTyped('channel', text)?.split(', '),
     format: (chosen) => chosen.map((channel) => CHANNELS[channel]).join(' and '),
   })
+  // Notify prints a price with its pair, which is also the subject’s name.
+  const valueName = quote === undefined ? name : 'The price'
   for (const channel of channels) {
     const receiver = receiverOf(drafting, channel)
     for (const { eventText, omitsValue, details = {}, ...inputs } of branches) {
       const listed = Object.keys(details).map((port) => `, ${port} {{${port}}}`)
-      const message = omitsValue
-        ? `${name} ${eventText}.`
-        : `${name} ${eventText ? `${eventText}:` : 'is'} {{value}}${unit ? ` ${unit}` : ''}${listed.join('')}`
+      const lead = eventText ? `${name} ${eventText}:` : `${valueName} is`
+      const message = omitsValue ? `${name} ${eventText}.` : `${lead} {{value}}${unit ? ` ${unit}` : ''}${listed.join('')}`
       sketch.add(
         'notify',
         { channel, message, ...receiver, ...(channel === 'email' && { subject: `${name} ${eventText ?? ''}`.trim() }) },
