@@ -90,6 +90,14 @@ it.each([
   expect(requested).toEqual([])
 })
 
+it.each(['A', 'An', 'Ann', 'Anna', 'Thanks, Ann', 'See you on Monday', 'x'.repeat(1_001)])(
+  'opens a share link that has other text on the next line (%#)',
+  async (text) => {
+    for (const link of [LINK, LINK.replace(/.{30}(?=.)/g, '$&\n')])
+      expect(await readImport(`${link}\n${text}`)).toMatchObject({ ok: true, graph: { name: 'Rain' } })
+  },
+)
+
 it('opens a template’s link that is in brackets and has no scheme', async () => {
   expect(await resolveImport('<bricks.example/templates/gold-price>')).toMatchObject({ kind: 'template', path: '/templates/gold-price' })
 })

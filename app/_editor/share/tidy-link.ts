@@ -20,5 +20,15 @@ export function findSharePayload(text: string): string | undefined {
   const isJson = text.trimStart().startsWith('{') || text.includes('phat.graph/')
   if (isJson) return undefined
   const joined = text.replace(LINE_WRAP, '')
-  return (PAYLOAD_IN_LINK.exec(joined) ?? BARE_PAYLOAD.exec(tidyLink(joined)))?.[1]
+  const payload = (PAYLOAD_IN_LINK.exec(joined) ?? BARE_PAYLOAD.exec(tidyLink(joined)))?.[1]
+  return payload && toValidBase64Length(payload)
+}
+
+/**
+ * Joining lines also appends the first word below a link to its payload. The decoder ignores whatever follows the compressed data, but it
+ * refuses base64 that ends in a group of one character. That character holds no whole byte, so it is dropped.
+ */
+function toValidBase64Length(payload: string): string {
+  const data = payload.slice(payload.indexOf('.') + 1)
+  return data.length % 4 === 1 ? payload.slice(0, -1) : payload
 }
