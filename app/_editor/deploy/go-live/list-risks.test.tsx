@@ -66,6 +66,16 @@ it.each([
   expect(listRisks({ ...noRisks, lastDryRun: { state, atMs: 0 } }).map(({ result }) => result)).toEqual(lines)
 })
 
+it.each([
+  ['none', { runs: 1 }, []],
+  ['none', { runs: 0 }, ['Dry run: not run.']],
+  ['none', { runs: 1, usesDemoData: true }, ['Dry run: not run.']],
+  ['old', { runs: 1 }, ['Dry run: outdated.']],
+] as const)('gives a dry run in the state “%s”, after a trial with %j, the lines %j', (state, trial, lines) => {
+  const deployments = [{ id: 'trial', chains: [localChain.id], ...trial }]
+  expect(listRisks({ ...noRisks, lastDryRun: { state, atMs: 0 }, deployments }).map(({ result }) => result)).toEqual(lines)
+})
+
 it('says that the first run starts immediately if the trigger’s condition is already met', () => {
   expect(listRisks({ ...noRisks, startsAtOnce: true })).toMatchObject([{ result: expect.stringContaining('first run starts immediately') }])
 })

@@ -50,14 +50,17 @@ export function listRisks({ consequences, lastDryRun, startsAtOnce, stress, step
     ...duplicates,
     ...warnings.filter((one) => !confirmationOf(one)),
     ...immediateRun,
-    ...listDryRunWarning(lastDryRun),
+    ...listDryRunWarning(lastDryRun, deployments),
     ...listStressWarning(stress),
     ...open,
   ]
 }
 
 /** The checks are folded, so a dry run’s warning gets a line. A refused dry run is already among the consequences. */
-function listDryRunWarning(last: LastDryRun): Risk[] {
+function listDryRunWarning(last: LastDryRun, deployments: readonly DeploymentSummary[]): Risk[] {
+  // A missing dry run is no risk once a deployment has tried the workflow on real data.
+  const hasRealRuns = deployments.some(({ runs, usesDemoData }) => runs > 0 && !usesDemoData)
+  if (last.state === 'none' && hasRealRuns) return []
   const { tone, label, title } = describeDryRun(last)
   return tone === 'warn' ? [{ harm: 'data', result: `${label}.`, cause: title, remedy: texts.review.dryRunRemedy }] : []
 }
