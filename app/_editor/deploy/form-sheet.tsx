@@ -1,7 +1,6 @@
 'use client'
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import type { Problem } from '@/app/_client/api'
-import { THROWAWAY } from '@/app/_features/wallet'
 import { isTrialChain } from '@/app/_format/chain-names'
 import { DemoDataBadge } from '@/app/_graph/marks/demo-data-badge'
 import { Button } from '@/app/_ui/controls/button'
@@ -10,28 +9,20 @@ import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { bricks } from '@/bricks'
-import { contentOf, listRefilteredLists } from '@/engine/analysis/consequences'
-import { catalogueOf, type Graph, graphSchema, readBundle, usesDemoData } from '@/engine/core'
-import type { ApplySettings } from '../backtest/backtest-sheet'
+import { catalogueOf, usesDemoData } from '@/engine/core'
 import { FrequencySection } from '../frequency/frequency-section'
 import { isUntitled } from '../save/is-untitled'
 import { AdvancedSection } from './advanced/advanced-section'
 import { placeOfConsumer, splitChainSettings } from './advanced/fold'
 import { ApproversSection } from './approvers/approvers-section'
-import type { OfferedChain } from './chain-terms'
 import { ChecksLine } from './checks/checks-line'
-import type { DryRunControl, LastDryRun } from './checks/dry-run-check'
-import { useStressCheck } from './checks/stress-check'
 import { ConsequenceCount, ConsequencesSection } from './consequences/consequences-section'
-import { explainUnconfirmed, listConsequences } from './consequences/list-consequences'
+import { explainUnconfirmed } from './consequences/list-consequences'
 import { ConsumerSection } from './consumer/consumer-section'
-import type { DeployForm, FormContext } from './deploy-form'
 import { GoLiveSheet, ReviewSheet } from './go-live/lazy'
 import { stepToShow } from './go-live/required-step'
-import type { GoLive } from './go-live/use-go-live'
 import { operatorTexts } from './operator-texts'
 import { LazyRehearsalLine } from './rehearsal/lazy-rehearsal-line'
-import { useRehearsal } from './rehearsal/use-rehearsal'
 import { NewPaymentsSection, SafeSection } from './safe/lazy'
 import { CallsSection } from './sections/calls-section'
 import { ChangeSection } from './sections/change-section'
@@ -46,131 +37,24 @@ import { DeployAction, SignSection } from './sections/sign-section'
 import { TargetsSection } from './sections/targets-section'
 import { TimingSection } from './sections/timing-section'
 import { WatchSection } from './sections/watch-section'
+import type { FormSheetProps } from './sheet-props'
 import { SubstrateSection } from './substrate/substrate-section'
 import { listTermChanges } from './term-changes'
 import { deployTexts } from './texts'
-import { useDeploy } from './use-deploy'
-import { forgetNewDeploymentLink, type Purpose } from './use-purpose'
-import type { QuoteRequest } from './use-quote'
-import { useWarnings } from './use-warnings'
-import { listWorkflowChanges } from './workflow-changes'
+import { useSheetState } from './use-sheet-state'
 
 const catalogue = catalogueOf(bricks)
-const TEST_SAFE_STATE_CODES = ['safe_setup_needed', 'safe_empty', 'safe_exposure']
-
-export type SheetFocus = NonNullable<FormContext['focus']>
-
-/** What the sheet deploys. If the owner already has a deployment of this workflow, the sheet offers to upgrade it. */
-export interface DeploySheetProps {
-  open: boolean
-  onOpenChange: (open: boolean) => void
-  graph: Graph
-  workflowId?: string
-  /** The saved revision that `graph` is. */
-  revision?: number
-  lastDryRun: LastDryRun
-  /** The deployment in which an operator is replaced. `graph` is then the one that it runs, and its other terms stay as they are. */
-  replacesOperatorIn?: string
-  /** The deployment to upgrade, if `graph` is the one that it runs with some settings changed. Its terms stay as they are. */
-  upgrades?: string
-  focus?: SheetFocus
-  /** Asks the questions of Go live first, and always creates a new deployment. */
-  isGoingLive?: boolean
-  /** Returns to Go live. It is set in an ordinary sheet if this browser has begun to take the workflow live. */
-  onContinueLive?: (() => void) | undefined
-  onDeployed?: () => void
-  /** Absent outside the editor, where the sheet only reports the last dry run. */
-  dryRun?: DryRunControl
-  /** Gives the workflow the name that it was deployed under, if the sheet asked for one. */
-  onRename?: (name: string) => void
-  /** Replaces the workflow with one in which a warning is resolved or confirmations are chosen. Absent outside the editor. */
-  onEdit?: (graph: Graph) => void
-  /** Opens the stress test’s findings. Absent outside the editor, where no guard can be added. */
-  onOpenStressTest?: () => void
-  /** Applies a setting that was picked in a backtest. Absent outside the editor, where the sheet offers no backtest. */
-  onApplySettings?: ApplySettings
-}
-
-interface FormSheetProps extends DeploySheetProps {
-  title: string
-  /** The name to sign: the one that was typed, or else the workflow’s. */
-  name: string
-  typedName: string
-  onTypeName: (name: string) => void
-  chains: readonly OfferedChain[]
-  purpose: Purpose
-  goLive: GoLive | undefined
-  typed: DeployForm | undefined
-  onType: (form: DeployForm) => void
-  onSign: () => void
-  onFail: () => void
-  onBacktest: ((quoteRequest: QuoteRequest | undefined) => void) | undefined
-}
 
 /** The deploy sheet once its chains and its purpose are known. What is required or dangerous is in view, and the rest is under Advanced. */
 export function FormSheet(props: FormSheetProps) {
-  const { graph, name, workflowId, revision, lastDryRun, chains, purpose, goLive, typed, onType, onSign, onFail, onBacktest } = props
-  const { upgrade, runningGraph: storedGraph, runningBundle } = purpose
-  const runningGraph = useMemo(() => (storedGraph === undefined ? undefined : graphSchema.parse(storedGraph)), [storedGraph])
-  const edits = useMemo(() => (runningGraph ? listWorkflowChanges(runningGraph, graph, catalogue) : []), [runningGraph, graph])
-  const isReplacing = props.replacesOperatorIn !== undefined
-  const keepsTerms = isReplacing || props.upgrades !== undefined
+  const { graph, name, revision, lastDryRun, chains, purpose, goLive, focus, onBacktest } = props
+  const { upgrade } = purpose
+  const state = useSheetState(props)
+  const { deploying, context, content, edits, refiltered, diagnostics, stress, rehearsal, consequences } = state
+  const { isReplacing, keepsTerms, isThrowaway, isSafeStale } = state
+  const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
   // The field stays after the deployment has renamed the workflow.
   const [asksName] = useState(!keepsTerms && isUntitled(graph))
-  // An upgrade that keeps the terms must not adopt a multiplier that the chain has been given since.
-  const offered = keepsTerms
-    ? chains.map((chain) => ({
-        ...chain,
-        deliveryMultiplier: 1,
-        answerGas: { functions: 0, vrf: 0 },
-        forkGas: chain.forkGas && { ...chain.forkGas, callMultiplier: 1, groupMultiplier: 1 },
-      }))
-    : chains
-  const { focus } = props
-  const context = { chains: offered, running: upgrade?.terms, focus }
-  const onDeployed = () => {
-    if (name !== graph.name) props.onRename?.(name)
-    forgetNewDeploymentLink()
-    goLive?.forget()
-    props.onDeployed?.()
-  }
-  const deploying = useDeploy(
-    { graph, name, workflowId, revision, upgrade, runningGraph, calls: lastDryRun.calls, typed, onType, onSign, onFail, onDeployed },
-    offered,
-    {
-      chains: upgrade ? [] : goLive?.answers.chain ? [goLive.answers.chain] : purpose.linkedChains,
-      hasOperators: focus === 'operators' || goLive !== undefined,
-      consumer: purpose.consumer,
-      saved: goLive?.answers.form,
-    },
-  )
-  const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
-  const diagnostics = useWarnings(graph)
-  const stress = useStressCheck(graph)
-  const rehearsal = useRehearsal(upgrade?.id, deploying.rehearsedTerms && { graph, ...deploying.rehearsedTerms })
-  const content = useMemo(() => contentOf(graph), [graph])
-  const runningContent = useMemo(() => (runningBundle ? readBundle(runningBundle).content : undefined), [runningBundle])
-  const refiltered = useMemo(() => {
-    const versions = runningContent && content && { was: runningContent, now: content }
-    return versions && listRefilteredLists(versions).length > 0 ? versions : undefined
-  }, [runningContent, content])
-  const isThrowaway = deploying.account?.source === THROWAWAY
-  const found = listConsequences({
-    graph,
-    content,
-    form,
-    quote,
-    diagnostics,
-    isThrowaway,
-    chains: offered,
-    running: upgrade && runningContent && { terms: upgrade.terms, content: runningContent },
-    dryRun: keepsTerms ? undefined : lastDryRun.state,
-    stress: stress.test?.state === 'done' ? stress.test.result : undefined,
-    rehearsal: rehearsal.status.state === 'done' ? rehearsal.status.rehearsal : undefined,
-  })
-  // The quote describes a test Safe as it was before deploying. Afterwards, the step that sets it up shows its current state.
-  const isSafeStale = stage.phase === 'done' && quote?.safeGrants?.every(({ isTestSafe }) => isTestSafe)
-  const consequences = isSafeStale ? found.filter(({ code }) => !code || !TEST_SAFE_STATE_CODES.includes(code)) : found
   const policy = { form, change, quote }
   const isLocked = stage.phase !== 'editing' && stage.phase !== 'failed'
   const { forward } = splitChainSettings(form, context)
@@ -344,7 +228,7 @@ export function FormSheet(props: FormSheetProps) {
           {quote?.change && (
             <ChangeSection
               change={quote.change}
-              edits={[...edits, ...listTermChanges(quote.change.terms, form, offered, quote.carriesState)]}
+              edits={[...edits, ...listTermChanges(quote.change.terms, form, context.chains, quote.carriesState)]}
               chains={chains}
             />
           )}

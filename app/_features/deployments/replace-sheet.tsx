@@ -1,7 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { DeploySheet } from '@/app/_editor/deploy/deploy-sheet'
-import type { SheetFocus } from '@/app/_editor/deploy/form-sheet'
+import type { SheetFocus } from '@/app/_editor/deploy/sheet-props'
 import type { Deployment } from '@/app/_schemas'
 import { graphSchema } from '@/engine/core'
 

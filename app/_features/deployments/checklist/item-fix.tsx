@@ -1,7 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { refreshQueries } from '@/app/_client/use-query'
-import type { SheetFocus } from '@/app/_editor/deploy/form-sheet'
+import type { SheetFocus } from '@/app/_editor/deploy/sheet-props'
 import { AlertChannelDialog } from '@/app/_features/settings/lazy-alert-channel-dialog'
 import { THROWAWAY, useWallet } from '@/app/_features/wallet'
 import { withChainNames } from '@/app/_format/chain-names'
