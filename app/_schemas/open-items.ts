@@ -29,7 +29,9 @@ const openItemSchema = z.object({
   needsDeclaration: z
     .boolean()
     .optional()
-    .meta({ description: 'Another call has used this run’s id, so the action `retry` needs `unpaid: true`.' }),
+    .meta({
+      description: 'Another call has used this run’s id, or equals this recovered call, so the action `retry` needs `unpaid: true`.',
+    }),
   call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
   paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
   shortfall: z

@@ -5,6 +5,10 @@ const remedy = 'Grant the job. Once the report has expired, you can have the cal
 
 test.each([
   [{ kind: 'sign_stored' }, {}],
+  [
+    { kind: 'sign_stored', warning: { reason: 'It was made.', remedy: 'Look.' } },
+    { needsDeclaration: true, remedy: 'Grant the job. It was made. Look.' },
+  ],
   [{ kind: 'read_again' }, { readsAgain: true, remedy: expect.stringMatching(/^Grant the job\. A retry reads the source again/) }],
   [
     { kind: 'refused', reason: 'No.', remedy: 'Run it.' },

@@ -13,7 +13,7 @@ const READ_AGAIN = 'A retry reads the source again and pays what it shows then, 
 type StoredItem = { runId: string; slot: number; canRetry: boolean; remedy: string }
 type RetryFields = Partial<Pick<OpenItem, 'canRetry' | 'readsAgain' | 'needsDeclaration' | 'remedy'>>
 
-/** Returns the fields of an open item that change if its report came from a source, and so is not signed again. */
+/** Returns the fields of an open item that change if its report is not simply signed again. */
 export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, remedy }: StoredItem): Promise<RetryFields> {
   if (!canRetry || slot < 0) return {}
   return fieldsOfChoice(await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot }), remedy)
@@ -21,8 +21,11 @@ export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, re
 
 /** Returns the fields of an open item that say what its retry does. `remedy` is the item’s stored advice. */
 export function fieldsOfChoice(choice: Awaited<ReturnType<Engine['chooseRetry']>>, remedy: string): RetryFields {
-  if (choice.kind === 'sign_stored') return {}
   const withAdvice = (advice: string) => `${withoutRetryAdvice(remedy)} ${advice}`.trim()
+  if (choice.kind === 'sign_stored') {
+    const { warning } = choice
+    return warning ? { needsDeclaration: true, remedy: withAdvice(`${warning.reason} ${warning.remedy}`) } : {}
+  }
   if (choice.kind === 'read_again') return { readsAgain: true, needsDeclaration: undefined, remedy: withAdvice(READ_AGAIN) }
   return { canRetry: false, needsDeclaration: undefined, remedy: withAdvice(`${choice.reason} ${choice.remedy}`) }
 }

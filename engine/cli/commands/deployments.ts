@@ -133,7 +133,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --margin PERCENT      how much further than the held value a price may move (default: 50)
   --for DURATION        how long the ranges pass, up to 7d (default: 6h, or 48h if the release starts no run)
   --item ITEM           an open item as items prints it, such as 12 or 12/0
-  --unpaid              for retry: declare that the call was not made, although the chain has accepted one under its run’s id
+  --unpaid              for retry: declare that the call was not made, although another has its run’s id or its values
   --until TIME          dismiss all items that were added up to TIME; phat deployments items prints the TIME to use
   --consumer NAME       with checklist, record what reads the feeds: aave, morpho, compound, euler, liquity-v1, liquity-v2 or own; none removes the answer
                         Details follow after commas, as in euler,max-age=2h or own,max-age=2h,decimals=18,history=full

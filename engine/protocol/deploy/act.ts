@@ -180,7 +180,7 @@ export const retryActSchema = z.strictObject({
   paydayMs: common.expiryMs.exactOptional(),
   run: hexSchema(32),
   slot: z.int().min(-1).max(1_000_000),
-  /** The owner declares that the call was not made, although the chain has accepted one under its run’s id. */
+  /** The owner declares that the call was not made, although another has its run’s id or its values. */
   unpaid: z.literal(true).exactOptional(),
 })
 

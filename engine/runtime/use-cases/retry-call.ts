@@ -102,6 +102,7 @@ export async function planRetry(
     if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
+  if (choice.warning && !act.unpaid) throw refused(choice.warning.reason, `${choice.warning.remedy} ${HOW_TO_DECLARE}`)
   await checkUnpaidSupport(deps, newest, act)
   await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
@@ -182,6 +183,7 @@ async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: Loaded
     throw refused('Too few of the operators’ nodes can sign a call again.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
+const HOW_TO_DECLARE = 'To do so, reload the page and choose Sign again, or add --unpaid.'
 const BY_HAND = 'Have the work done another way, such as with a new message, and dismiss the item.'
 const refused = (message: string, remedy: string): Fault => new Fault('retry_refused', message, { remedy })
 const notOpen = (): Fault => refused('The run has no open item in that slot.', 'Reload the deployment’s open items.')

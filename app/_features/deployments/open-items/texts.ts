@@ -53,7 +53,7 @@ export const openItemTexts = {
     },
     unpaid: {
       title: 'Declare this call unpaid?',
-      text: 'The chain has already accepted a call under this run’s id. Its values differ, or cannot be read.',
+      text: 'Another call may have done this work. It has either this run’s id, or the same values.',
       warning: 'Look the receiver up in a block explorer first. If that call has done this work, it is done twice.',
       submit: 'Declare unpaid and sign',
     },

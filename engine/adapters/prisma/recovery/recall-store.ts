@@ -15,6 +15,10 @@ const dueRecallSchema = z.object({ id: hex, version: z.int(), requests: z.int(),
 /** A transferred or restored deployment, which may have had runs that this database lacks. */
 export type DueRecall = z.output<typeof dueRecallSchema>
 
+const madeCallSchema = z.object({ runId: hex, chain: z.string(), receiver: z.string(), payload: hex, timeMs: z.number() })
+/** A call that a run has made or is making. */
+export type MadeCall = z.output<typeof madeCallSchema>
+
 type Slot = { run: Hex; slot: number }
 
 /** Stores what nodes return after a transfer or a restore. `restoredMs` is when the installation was last restored, or 0. */
@@ -27,6 +31,16 @@ export interface RecallStore {
   recoveredCall(slot: Slot): Promise<RecoveredCall | null>
   /** Returns the calls whose check is due, the longest due first. */
   dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
+  /**
+   * Returns the calls whose payload ends with these hex digits, and that are delivered or on their way: those of this database’s
+   * transactions, those of its unfinished retries, and the recovered ones that have no item.
+   */
+  madeCallsEndingWith(deployment: Hex, digits: string): Promise<MadeCall[]>
+  /**
+   * Returns the runs whose calls may be made without a stored transaction, the closest to `aroundMs` first. They are being sent,
+   * or someone else has delivered one of their calls.
+   */
+  runsWithUnstoredCalls(deployment: Hex, aroundMs: number, limit: number): Promise<Hex[]>
   /** Creates `run` unless it exists, and opens its item. An item that its owner has closed stays closed. */
   openRecoveredItem(run: NewRun, item: NewOpenItem): Promise<void>
   /** Removes an item if it is open, so that it can be opened again after a reorg. */
@@ -43,6 +57,15 @@ export interface RecallStore {
 }
 
 const parseCall = ({ call }: { call: string }): RecoveredCall => recoveredCallSchema.parse(JSON.parse(call))
+const madeCallOf = ({ call: { chain, payload, report, run } }: RecoveredCall): MadeCall => ({
+  runId: report.run,
+  chain,
+  receiver: report.receiver,
+  payload,
+  timeMs: run.dueMs,
+})
+const callRowsSchema = z.array(z.object({ call: z.string() }))
+const idsSchema = z.array(z.object({ id: hex }))
 const timesSchema = z.array(z.object({ ms: z.number() }))
 
 /** Implements `RecallStore` in Postgres. */
@@ -69,6 +92,25 @@ export const createRecallStore = (db: Database): RecallStore => ({
   async dueRecoveredCalls(nowMs, take) {
     const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }
     return (await db.recoveredCall.findMany({ where, orderBy: { checkMs: 'asc' }, take })).map(parseCall)
+  },
+  async madeCallsEndingWith(id, digits) {
+    const own = await db.$queryRaw`select s.run_id as "runId", s.chain, s.receiver, s.payload, s.created_ms::float8 as "timeMs"
+        from run r join settlement s on s.run_id = r.id
+        where r.deployment_id = ${id} and s.payload ilike ${`%${digits}`} and s.status not in ('reverted', 'abandoned') and s.delivered is not false
+      union all
+      select id, input->>'chain', input #>> '{report,receiver}', input->>'payload', due_ms::float8
+        from run where deployment_id = ${id} and ended_ms is null and kind = 'call_retry' and input->>'payload' ilike ${`%${digits}`}`
+    // Postgres cannot parse every recovered call, because its message may contain a NUL character.
+    const recovered = await db.$queryRaw`select call from recovered_call c where deployment_id = ${id} and call ilike ${`%${digits}"%`}
+      and not exists (select from open_item where run_id = c.run_id and slot = c.slot)`
+    return [...z.array(madeCallSchema).parse(own), ...callRowsSchema.parse(recovered).map(parseCall).map(madeCallOf)]
+  },
+  async runsWithUnstoredCalls(id, aroundMs, limit) {
+    const rows = await db.$queryRaw`select id from run r where deployment_id = ${id} and prepared is not null
+        and (status = 'settling' or exists (select from event where run_id = r.id and type = 'settlement.skipped'
+          and data->'isRelayed' is not null and data->'feedReport' is null))
+      order by abs(due_ms - ${aroundMs}::bigint) limit ${limit}`
+    return idsSchema.parse(rows).map((run) => run.id)
   },
   async openRecoveredItem(run, item) {
     await db.$transaction(async (tx) => {

@@ -1,5 +1,5 @@
 // Decides whether the retry of a failed report reads its source again or signs its stored values. The decision needs only the run and its
-// workflow, so it also holds for items of earlier releases and for pruned runs.
+// workflow, so it also holds for items of earlier releases and for pruned runs. A recovered call is also compared with other runs’ calls.
 
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
@@ -7,10 +7,12 @@ import type { DeploymentRecord, RunRecord } from '../../../interfaces'
 import { writeOfSlot } from '../../../protocol/agree/due-rows'
 import { findRereadingObstacle, type RereadingObstacle } from '../../../protocol/attest/rereading'
 import { isRetry, retriedCallOf } from '../../../protocol/attest/retry'
+import { formatTime } from '../../../protocol/deploy/format-time'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { isListOfEveryRun, polledPaymentOf } from '../../../workflow/compile/polled-payment'
+import { findEqualCallMs } from '../../recovery/calls/find-equal-call'
 import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -23,19 +25,32 @@ export interface ReportRef {
   slot: number
 }
 
-/** What the retry of a report does. */
-export type RetryChoice = { kind: 'sign_stored' } | { kind: 'read_again' } | { kind: 'refused'; reason: string; remedy: string }
+/** What the retry of a report does. With a `warning`, the call is signed only if its owner declares it unpaid. */
+export type RetryChoice =
+  | { kind: 'sign_stored'; warning?: { reason: string; remedy: string } }
+  | { kind: 'read_again' }
+  | { kind: 'refused'; reason: string; remedy: string }
 
 const SIGN_STORED = { kind: 'sign_stored' } as const
 const RECENT_RUNS = 20
 const NOT_SIGNED_AGAIN = 'The report is not signed again, because its source may have changed since.'
+const EQUAL_CALL_REMEDY =
+  'Check the receiver, and dismiss the item if that call has done this work. If both are owed, declare this call unpaid to have it signed again.'
+
+type Deployment = Pick<DeploymentRecord, 'id' | 'version'>
 
 /** Returns what a retry of one of a deployment’s reports would do now. */
-export async function chooseRetry(
-  deps: Deps,
-  { id, version }: Pick<DeploymentRecord, 'id' | 'version'>,
-  report: ReportRef,
-): Promise<RetryChoice> {
+export async function chooseRetry(deps: Deps, deployment: Deployment, report: ReportRef): Promise<RetryChoice> {
+  const choice = await chooseBySource(deps, deployment, report)
+  if (choice.kind !== 'sign_stored') return choice
+  const call = (await deps.store.recoveredCall(report))?.call
+  const equalMs = call?.report.deployment === deployment.id ? await findEqualCallMs(deps, call) : undefined
+  if (equalMs === undefined) return choice
+  const reason = `Another run has made or is making an equal call, from ${formatTime(equalMs)}.`
+  return { ...choice, warning: { reason, remedy: EQUAL_CALL_REMEDY } }
+}
+
+async function chooseBySource(deps: Deps, { id, version }: Deployment, report: ReportRef): Promise<RetryChoice> {
   const origin = await findOrigin(deps, report)
   if (!origin || origin.run.deploymentId !== id) return SIGN_STORED
   const { run, slot } = origin
