@@ -34,10 +34,11 @@ export function describeFence(newest: readonly UnknownCall[], count: number, uns
   const reason = [
     'Calls are on hold.',
     count > 0 && `The chain shows ${calls} that this installation has no record of: ${listed.join('; ')}.`,
-    unsearchable.length > 0 && `No RPC node of ${unsearchable.join(' or ')} can show which calls were made since the backup.`,
+    unsearchable.length > 0 &&
+      `No RPC node of ${unsearchable.join(' or ')} can be searched for calls that this installation has no record of.`,
   ]
   const remedy = [
-    count > 0 && 'This happens after a restore, or if another copy of the installation is running. Stop any such copy.',
+    count > 0 && 'This happens after a restore or a recovery, or if another copy of the installation is running. Stop any such copy.',
     unsearchable.length > 0 && 'Add an RPC node that keeps this history, or look the calls up in a block explorer.',
     'Then check the next call, and resume calls.',
   ]

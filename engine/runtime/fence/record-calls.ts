@@ -1,6 +1,7 @@
 // Decides which of the calls on a chain are unknown to this database, and stores those.
 
 import type { Hex } from 'viem'
+import { DAY_MS } from '../../../bricks/kit/time/day'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { UnknownCall } from '../../protocol/health/fence'
@@ -120,6 +121,9 @@ async function loadRecallRule(deps: RuntimeDeps, loaded: LoadedVersion) {
  * may lack their state. A version that was recovered from the nodes dates from its recovery, because the time of the change is lost.
  */
 async function loadSimulatedUntilMs(deps: RuntimeDeps, { deployment, version: newest }: LoadedVersion): Promise<number> {
+  const stateLostMs = (await deps.store.callScans([deployment.id])).find((scan) => scan.stateLostMs !== null)?.stateLostMs
+  // Their terms were lost with their state, so their reports may have had the longest validity.
+  if (stateLostMs) return stateLostMs + DAY_MS + RESTORE_SKEW_MS
   // No call is excluded if the first version already has operators.
   let validityMs = Number.NEGATIVE_INFINITY
   for (let n = 1; n <= newest.n; n++) {

@@ -18,6 +18,14 @@ test.each([
 })
 
 test.each([
+  ['from its start', [], 0, { fromMs: 7, toMs: 15_000_000 }],
+  ['from its start until a later restore', gaps, 0, { fromMs: 7, toMs: 21_000_000 }],
+  ['only once', [], 15_000_000, undefined],
+])('after a recovery that has lost the state, a cursor is searched %s', (_, gaps, searchedMs, gap) => {
+  expect(unsearchedGapOf({ gaps }, { searchedMs, stateLostMs: 15_000_000, timeMs: 7 })).toEqual(gap)
+})
+
+test.each([
   ['a new cursor starts at the backup', gaps, { block: null, timeMs: 30_000_000 }, { block: null, timeMs: FIRST_MS }],
   ['a stuck cursor starts at the backup', gaps, { block: 5n, timeMs: FIRST_MS - MAX_CURSOR_AGE_MS - 1 }, { block: null, timeMs: FIRST_MS }],
   ['a recent cursor continues', gaps, { block: 5n, timeMs: FIRST_MS - MAX_CURSOR_AGE_MS }, { block: 5n }],

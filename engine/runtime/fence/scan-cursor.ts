@@ -27,10 +27,12 @@ export async function openCursors(
   return scans.filter(({ chain }) => chains.includes(chain)).map((scan) => ({ ...scan, loaded }))
 }
 
-/** Returns the period of the restores that a cursor has not been searched for, if there are any. */
-export function unsearchedGapOf({ gaps = [] }: Pick<RuntimeDeps, 'gaps'>, { searchedMs }: CallScan) {
+/** Returns the period of the restores that a cursor has not been searched for, if there are any. A lost state counts as one. */
+export function unsearchedGapOf({ gaps = [] }: Pick<RuntimeDeps, 'gaps'>, { searchedMs, stateLostMs, timeMs }: CallScan) {
   const open = gaps.filter(({ toMs }) => toMs > searchedMs)
-  return open[0] && { fromMs: open[0].fromMs - RESTORE_SKEW_MS, toMs: Math.max(...open.map(({ toMs }) => toMs)) }
+  const toMs = Math.max(...open.map((gap) => gap.toMs))
+  if (stateLostMs !== null && stateLostMs > searchedMs) return { fromMs: timeMs, toMs: Math.max(stateLostMs, toMs) }
+  return open[0] && { fromMs: open[0].fromMs - RESTORE_SKEW_MS, toMs }
 }
 
 /** Returns where a search continues. After a restore, a cursor that is new or was stuck starts at the backup. */

@@ -107,6 +107,13 @@ export const queueCodes: CodeGroup = {
       cause: 'Only the former installation had them. Until they are set again, no alert is sent and gas spending has no limit.',
       remedy: 'Add an alert channel, and have an admin set a budget on each chain. The open item then closes. You can also dismiss it.',
     },
+    state_lost: {
+      title: 'A recovery has lost the workflow’s state',
+      cause:
+        'The deployment had changed from simulated workers to operators, who had not taken over its state yet. It now starts from the empty state.',
+      remedy:
+        'If a backup has the deployment, restore it and recover the deployment there. Otherwise, check what the workflow could repeat, and resume its calls if they are on hold.',
+    },
     payday_missed: {
       title: 'A payday had no run',
       cause:

@@ -14,6 +14,7 @@ const scanSchema = z.object({
   timeMs: z.coerce.number(),
   searchedMs: z.coerce.number(),
   unsearchableMs: z.coerce.number().nullable(),
+  stateLostMs: z.coerce.number().nullable(),
 })
 /** How far a chain has been searched for a deployment’s calls. The model `CallScan` explains its fields. */
 export type CallScan = z.output<typeof scanSchema>

@@ -22,6 +22,7 @@ import { checkSecrets } from '../checks/check-secrets'
 import { checkSignatureSupport } from '../checks/check-signature-support'
 import { checkTerms } from '../deploy'
 import type { CaseDeps } from '../deps'
+import { findLostState } from './find-lost-state'
 import { lostSettingsRun, lostWorkOf } from './plan-losses'
 import type { TransferPlan } from './plan-transfer'
 import type { RecallDeps } from './recall-owner'
@@ -89,6 +90,8 @@ export async function applyTransfer(
   const trigger = triggerOf(bundle.content, deps.catalogue, id)
   const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
   const place = (what: string) => ({ deployment: id, version: n, name: `recovered/${what}/${signed.act.move}`, atMs })
+  const copies = responses.results.flatMap(({ deployments }) => deployments.find((one) => one.deployment.id === id) ?? [])
+  const lostState = existing ? null : await findLostState(deps, { bundle, terms }, copies, place('state'))
   const isApplied = await commitAct(deps, {
     signed,
     atMs,
@@ -105,7 +108,8 @@ export async function applyTransfer(
       recalled: { instance: deployment.instance, nonce: deployment.nonce, founders: deployment.founders ?? [], signedAct, accounts },
       keyChanges: deployment.keyChanges,
       seals: losses.seals,
-      lostWork: [existing ? [] : lostSettingsRun(place('settings')), lostWorkOf(losses, place('queue')) ?? []].flat(),
+      lostWork: [existing ? [] : lostSettingsRun(place('settings')), lostWorkOf(losses, place('queue')) ?? [], lostState?.run ?? []].flat(),
+      lostStateSearches: lostState?.searches,
       paydaysFromMs: losses.paydaysFromMs,
       backfillFromMs: offer.backfillFromMs,
       wokenBy: trigger?.watch ?? null,
