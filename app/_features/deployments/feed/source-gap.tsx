@@ -21,7 +21,7 @@ interface Props {
 export function SourceGap({ sources: { values, isAveraged }, written, isChainRead, warnAbove }: Props) {
   const newest = values.findLast(({ amount }) => amount !== null)
   if (!newest?.amount) return null
-  const amount = formatNumber(newest.amount, { short: true, among: written === undefined ? [] : [written] })
+  const amount = formatNumber(newest.amount, { among: written === undefined ? [] : [written] })
   const difference = Number(newest.amount) - Number(written ?? newest.amount)
   const percent = difference === 0 ? 0 : Math.abs(difference / Number(written)) * 100
   const reference = isChainRead ? texts.theChain : texts.theLastWrite

@@ -28,6 +28,13 @@ it('draws a line for each pair, the newest first, each named and with figures of
   )
 })
 
+it.each([
+  ['3354.505', '3,354.505'],
+  ['3354.50512345', '3,354.50…'],
+])('labels the value %s as %s, shortening only a long one', (amount, label) => {
+  expect(show(line('ETH/USD', 1, '3300', amount))).toContain(`>${label}<`)
+})
+
 it('draws what is held after one write', () => {
   expect(show(line('BTC/USD', 1, '102000.00'), line('ETH/USD', 2, '3400.00')).match(/<svg/g)).toHaveLength(2)
   expect(show()).toBe('')

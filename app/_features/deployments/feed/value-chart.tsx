@@ -1,7 +1,7 @@
 'use client'
 import type { FeedLine, SourceLine } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
-import { formatNumber } from '@/app/_ui/format-number'
+import { formatNumber, formatNumbers } from '@/app/_ui/format-number'
 import { useNow } from '@/app/_ui/use-now'
 import { DAY_MS } from '@/bricks/kit/time/day'
 import { deploymentTexts } from '../texts'
@@ -12,6 +12,8 @@ const texts = deploymentTexts.value
 const MAX_LINES = 4
 /** The line is extended at this interval, so that it is not redrawn every second. */
 const REDRAW_INTERVAL_MS = 10_000
+/** Longer labels on the y axis are shortened, so that the chart keeps its width on a phone. */
+const MAX_LABEL_LENGTH = 11
 const CHAIN_MARKER = 'size-2 rounded-1 bg-accent'
 const SOURCE_MARKER = 'size-2 rounded-full border text-ink-3 border-current bg-panel'
 
@@ -60,7 +62,8 @@ function ValueChart({ line: { values, description, band }, sources, isOld, until
   const chart = valueLine(values, { untilMs, band, sources: sources?.values ?? [] })
   if (!chart) return null
   const among = chart.marks.map(({ amount }) => amount)
-  const labelOf = (amount: string) => formatNumber(amount, { short: true, among })
+  const short = formatNumbers(among).some(({ length }) => length > MAX_LABEL_LENGTH)
+  const labelOf = (amount: string) => formatNumber(amount, { short, among })
   const [from, to] = [chart.times[0]?.atMs ?? 0, chart.times.at(-1)?.atMs ?? 0]
   const timeLabels = chart.times.map(({ x, atMs }) => (x === 100 && !isOld ? texts.now : formatChartTime(atMs, to - from)))
   const sourcesName = texts.sources(sources?.isAveraged === true)

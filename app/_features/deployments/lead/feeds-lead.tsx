@@ -31,7 +31,7 @@ export function FeedsLead({ deployment, selectedKey, children }: Props) {
   return (
     <div className="grid grid-cols-1 items-start gap-4 xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
       {table}
-      <div ref={details} className="min-w-0 scroll-mb-4">
+      <div ref={details} className="grid min-w-0 scroll-mb-4 grid-cols-1 self-stretch">
         {children}
       </div>
     </div>

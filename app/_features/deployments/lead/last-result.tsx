@@ -16,7 +16,7 @@ import { leadTexts as texts } from './texts'
 import { Waiting } from './waiting'
 
 const REFRESH_MS = 4000
-const LARGE = 'wrap-anywhere font-strong text-xl leading-tight tracking-tight'
+const LARGE = 'wrap-anywhere font-strong text-lg leading-tight tracking-tight sm:text-xl'
 
 /** The last call or message of a deployment without a feed. The list of runs cannot tell, because any number of skipped runs may follow it. */
 export function LastResult({ deployment }: { deployment: Deployment }) {
@@ -39,6 +39,12 @@ export function LastResult({ deployment }: { deployment: Deployment }) {
   )
 }
 
+/** Whether a run’s reason only names the host of a message, which its result already does. */
+function repeatsResult({ reason, result = '' }: RunSummary): boolean {
+  const host = /^Sent to (\S+)\.$/.exec(reason)?.[1]
+  return host !== undefined && result.includes(host)
+}
+
 /** What `run` delivered and when, or what the deployment waits for, beside the calls that it makes. */
 export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment; run: RunSummary | undefined; nowMs?: number }) {
   const calls = [...deployment.targets, ...deployment.substrateTargets]
@@ -50,8 +56,8 @@ export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment;
         <div className="flex min-w-0 flex-col gap-1">
           <h2 className="font-strong text-sm">{texts.last[kind]}</h2>
           {run.result !== undefined && <p className={LARGE}>{run.result}</p>}
-          {allowance && <p className="wrap-anywhere text-ink-2">{allowance}</p>}
           <TimeAgo atMs={run.endedMs ?? run.dueMs} className={run.result === undefined ? LARGE : 'text-ink-2'} />
+          {allowance && <p className="wrap-anywhere text-ink-2">{allowance}</p>}
           {run.amount !== undefined && (
             <p className="wrap-anywhere text-ink-2">
               {texts.agreed}{' '}
@@ -60,7 +66,7 @@ export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment;
               </Mono>
             </p>
           )}
-          <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>
+          {!repeatsResult(run) && <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>}
           <TextLink href={`/runs/${run.id}`} className="w-fit">
             {texts.run(formatCount(run.number))}
           </TextLink>

@@ -41,6 +41,7 @@ test.each([
   [live, '4.36', '4.36, 2.6\u00a0% above the chain'],
   [live, '4.25', '4.25, the same as the chain'],
   [live, '4.2499', '4.2499, less than 0.01\u00a0% below the chain'],
+  [{ ...live, amount: '3352.675' }, '3352.675', '3,352.675, the same as the chain'],
   [{ ...live, amount: '-2' }, '-1', '−1, 50\u00a0% above the chain'],
   [{ ...live, amount: '0' }, '1', '1, above the chain'],
   [{ state: 'unknown' }, '0', '0.00, 100\u00a0% below the last known write'],
@@ -86,4 +87,12 @@ test('a deployment without a feed leads with its last call or message', () => {
   expect(result({ targets })).toContain('Waiting for the first call')
   expect(result({ targets: [{ ...targets[0], safe: `0x${'5a'.repeat(20)}` }] })).toMatch(/Calls from the Safe.*0x5a5a/)
   expect(result({})).toContain('Waiting for the first message')
+})
+
+test.each([
+  ['Sent to a.example.', false],
+  ['Sent to a.example. The text was shortened.', true],
+])('the reason “%s” of a message is shown only if it adds to the result', (reason, isShown) => {
+  const run = { ...runWith(1, 'settled', reason), result: 'Sent a message to a.example' }
+  expect(render(<Result deployment={deploymentWith({})} run={run} />).includes(reason)).toBe(isShown)
 })
