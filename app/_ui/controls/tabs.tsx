@@ -36,12 +36,12 @@ export function Tabs<T extends string>({
   return (
     <Radix.Root value={value} onValueChange={choose} className={cx('flex min-h-0 flex-col', className)}>
       <div className="flex h-strip shrink-0 items-stretch pointer-coarse:h-11 justify-between gap-4 border-line border-b px-4">
-        <Radix.List aria-label={label} className="-mb-px flex min-w-0 gap-4 overflow-x-auto">
+        <Radix.List aria-label={label} className="-mx-1.5 -mb-px flex min-w-0 gap-1 overflow-x-auto">
           {tabs.map((tab) => (
             <Radix.Trigger
               key={tab.value}
               value={tab.value}
-              className="flex shrink-0 items-center gap-1.5 border-transparent border-b text-ink-3 text-sm transition-colors duration-hover hover:text-ink -outline-offset-2 data-[state=active]:border-ink data-[state=active]:font-medium data-[state=active]:text-ink"
+              className="flex shrink-0 items-center gap-1.5 border-transparent border-b px-1.5 text-ink-3 text-sm transition-colors duration-hover hover:text-ink -outline-offset-2 data-[state=active]:border-ink data-[state=active]:font-medium data-[state=active]:text-ink"
             >
               {tab.label}
               {tab.count !== undefined && <span className="figures rounded-1 bg-hover px-1 text-2xs text-ink-3">{tab.count}</span>}

@@ -41,7 +41,9 @@ export function CodeBlock({
         aria-label={label}
         className={cx('overflow-x-auto rounded-2 p-3', title === undefined && copy && !small && 'pr-9 pointer-coarse:pr-11')}
       >
-        <pre className={cx('figures leading-normal', small ? 'text-2xs' : 'text-xs', wrap && 'whitespace-pre-wrap break-all')}>{text}</pre>
+        <pre className={cx('figures leading-normal', small ? 'text-2xs' : 'text-xs', wrap && 'wrap-anywhere whitespace-pre-wrap')}>
+          {text}
+        </pre>
       </section>
     </figure>
   )
