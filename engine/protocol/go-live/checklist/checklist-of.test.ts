@@ -95,6 +95,12 @@ test.each([
   expect(notDone(untried(state))).toMatchObject([{ id: 'sources', state: 'open', findings }])
 })
 
+test('names the first of many untried providers, and counts the rest', () => {
+  const trial = { deciding: [], untried: ['a', 'b', 'c', 'd', 'e', 'f'], state: 'running' as const }
+  const summary = 'It is not known yet whether a, b, c or 3 more can move a written value alone.'
+  expect(notDone({ sources: { ...ready.sources, trial } })).toMatchObject([{ summary }])
+})
+
 describe('sources that are contracts', () => {
   const contract = (provider: string, kind: 'pool' | 'rate') => ({ provider, kind, chain: chain.id, isVault: kind === 'rate' })
   function sourcesItem(deciding: string[], contracts: ReturnType<typeof contract>[], chains = [chain]) {

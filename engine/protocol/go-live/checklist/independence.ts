@@ -16,10 +16,10 @@ const UNTRIED_REMEDIES = {
 
 const MAX_NAMED = 4
 
-function nameSome(names: readonly string[]): string {
+function nameSome(names: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const all = [...new Set(names)]
   const named = all.length > MAX_NAMED ? [...all.slice(0, MAX_NAMED - 1), `${all.length - MAX_NAMED + 1} more`] : all
-  return named.length > 1 ? `${named.slice(0, -1).join(', ')} and ${named.at(-1)}` : named.join()
+  return named.length > 1 ? `${named.slice(0, -1).join(', ')} ${conjunction} ${named.at(-1)}` : named.join()
 }
 
 /** Names the sources that can move a written value alone. A contract’s own rate is no finding, because no second source exists for it. */
@@ -51,7 +51,7 @@ export function checkIndependence(facts: Facts): { verdict: string; findings: Ch
     untried.length > 0 &&
       finding(
         'untried',
-        `It is not known yet whether ${untried.join(' or ')} can move a written value alone${code ? ` (${code})` : ''}.`,
+        `It is not known yet whether ${nameSome(untried, 'or')} can move a written value alone${code ? ` (${code})` : ''}.`,
         UNTRIED_REMEDIES[state],
         untried.length - 1,
       ),
