@@ -93,7 +93,7 @@ export const approvalTexts = {
   },
   quotesNotChecked:
     'This version requires nodes in enclaves. This page has checked no quote. The command under “Check it independently” checks those of the proposed operators.',
-  rehearsal: 'This installation ran the rehearsal, and nobody signed its result.',
+  rehearsal: 'This installation ran the rehearsal when the change was proposed, and nobody signed its result.',
   approvers: 'Approvers',
   count: (given: number, threshold: number) => `${given} of ${threshold} approvals`,
   hasApproved: 'Approved',

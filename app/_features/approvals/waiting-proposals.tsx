@@ -6,7 +6,7 @@ import { Card } from '@/app/_ui/layout/card'
 // The list of deployments loads this card, and has no room in its weight limit for the proposal page’s texts.
 const texts = {
   title: 'Waiting for approval',
-  needs: (addresses: readonly string[]) => `Not yet: ${addresses.join(', ')}`,
+  needs: (addresses: readonly string[]) => `Not approved by ${addresses.join(', ')}`,
   count: (given: number, threshold: number) => `${given} of ${threshold} approvals`,
 }
 
@@ -16,7 +16,7 @@ export function WaitingProposals({ proposals }: { proposals: readonly WaitingPro
     <Card title={texts.title}>
       <ul aria-label={texts.title} className="max-h-60 overflow-y-auto text-xs">
         {proposals.map(({ id, name, title, waitingFor, approvers, signed: { approvals = [] } }) => (
-          <li key={id} className="wrap-anywhere flex flex-wrap items-baseline gap-x-4 gap-y-1 border-line border-t py-2">
+          <li key={id} className="wrap-anywhere flex flex-wrap items-baseline gap-x-4 gap-y-1 border-line border-t py-2 last:pb-0">
             <TextLink href={`/approve/${id}`} className="mr-auto">
               {title}: {name}
             </TextLink>
