@@ -155,9 +155,7 @@ export function Relayer({ chain: { name, symbol, relayer } }: { chain: ChainInfo
           },
         ]}
       />
-      <p className="break-words mt-1 text-ink-3 text-xs">
-        {texts.fund}: {relayer.howToFund}
-      </p>
+      <p className="break-words mt-1 text-ink-3 text-xs">{relayer.howToFund}</p>
     </FactsSection>
   )
 }

@@ -103,8 +103,8 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       <FindingCards deployment={deployment} chains={allChains} />
       <Notices deployment={deployment} chains={evmChains} />
       {!isGuest && <PublishingNotice deployment={deployment} />}
-      {deployment.usesSafe && <SafeCard id={deployment.id} />}
       <Lead deployment={deployment} chains={evmChains} />
+      {deployment.usesSafe && <SafeCard id={deployment.id} />}
       {deployment.hasChecklist && !isGuest && <ChecklistCard deployment={deployment} chains={allChains} />}
       {isTrial && editorHref !== undefined && <GoLiveLine deployment={deployment} />}
       {deployment.status === 'running' && !deployment.hasAlertChannel && !deployment.hasChecklist && (

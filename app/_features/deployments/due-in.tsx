@@ -19,7 +19,7 @@ export function DueIn({
     return <span className="whitespace-nowrap text-ink-3">{texts.chainTrigger[wokenBy.protocol ? 'request' : wokenBy.kind]}</span>
   if (nextDueMs === null) return <span className="text-ink-3">{texts.none}</span>
   return (
-    <time dateTime={new Date(nextDueMs).toISOString()} title={formatUtc(nextDueMs)} className="figures whitespace-nowrap">
+    <time dateTime={new Date(nextDueMs).toISOString()} title={formatUtc(nextDueMs)} className="whitespace-nowrap tabular-nums">
       {nowMs === undefined ? formatUtc(nextDueMs) : formatCountdown(nextDueMs, nowMs)}
     </time>
   )

@@ -21,7 +21,7 @@ export function OverviewCard({ health, days, chains }: { health: DeploymentHealt
   const isScheduled = health.heartbeatMs !== null && health.state !== 'paused' && health.state !== 'closed'
   return (
     <Card>
-      <dl className="grid gap-x-8 gap-y-4 sm:grid-cols-3">
+      <dl className="grid gap-x-8 gap-y-4 sm:grid-cols-3 [&>:only-child]:col-span-full">
         {hasWritten && (
           <Figure title={texts.lastWrite.title} note={isScheduled ? texts.lastWrite.heartbeat : ''} value={<WriteAge health={health} />} />
         )}

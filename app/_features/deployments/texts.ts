@@ -149,6 +149,7 @@ export const deploymentTexts = {
   messages: {
     title: 'Alerts',
     text: 'Alerts go to the owner’s channels, which are listed in',
+    none: 'The owner has no alert channel. Add one in',
     settings: 'Settings',
     own: 'Use a separate channel',
   },
@@ -158,7 +159,6 @@ export const deploymentTexts = {
     unknown: 'unknown',
     account: 'Account',
     none: 'No relayer key is set.',
-    fund: 'To fund it',
   },
   versions: { title: 'Versions', version: (n: number) => `Version ${n}`, revision: (n: number) => `revision ${n}`, current: 'running' },
 } as const

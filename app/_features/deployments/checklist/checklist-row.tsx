@@ -39,7 +39,7 @@ export function ChecklistRow({ item, deployment, isLastOpen, children }: Props &
   const named = (action: string) => ({ 'aria-label': `${action}: ${title}`, children: action })
   return (
     <li className="border-line border-t px-4 py-1.5 text-xs">
-      <div className="flex min-h-control-sm flex-wrap items-center gap-x-2">
+      <div className="flex min-h-control-sm flex-wrap items-center gap-x-2 gap-y-1">
         <Icon size={14} role="img" aria-label={texts.states[state]} className={state === 'done' ? 'text-ok' : 'text-ink-3'} />
         <span className="w-28 font-medium max-sm:flex-1">{title}</span>
         <p className="wrap-anywhere min-w-0 flex-1 text-ink-2 max-sm:order-last max-sm:basis-full">
@@ -74,7 +74,7 @@ export function ChecklistRow({ item, deployment, isLastOpen, children }: Props &
 
 /** Stands in for the item about the consumer until someone has named one. It does not count as open. */
 export const ConsumerQuestionRow = ({ deployment }: Pick<Props, 'deployment'>) => (
-  <li className="flex flex-wrap items-center gap-x-2 border-line border-t px-4 py-1.5 text-xs">
+  <li className="flex flex-wrap items-center gap-x-2 gap-y-1 border-line border-t px-4 py-1.5 text-xs">
     <CircleHelp size={14} aria-hidden="true" className="text-ink-3" />
     <span className="w-28 font-medium max-sm:flex-1">{consumerTexts.title}</span>
     <p className="min-w-0 flex-1 text-ink-2 max-sm:order-last max-sm:basis-full">

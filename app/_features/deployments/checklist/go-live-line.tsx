@@ -1,4 +1,5 @@
 'use client'
+import { FlaskConical } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
 import { hasAnswers } from '@/app/_editor/deploy/go-live/answers-key'
 import type { Deployment } from '@/app/_schemas'
@@ -20,8 +21,9 @@ export function GoLiveLine({ deployment }: { deployment: Deployment }) {
     () => false,
   )
   return (
-    <div className="flex items-center justify-between gap-2 px-3 text-ink-2 text-xs">
-      {texts.local}
+    <div className="flex min-h-row items-center gap-2 rounded-3 bg-hover px-3 py-1.5 text-xs">
+      <FlaskConical size={14} aria-hidden="true" className="shrink-0 text-ink-2" />
+      <span className="min-w-0 flex-1 font-medium">{texts.local}</span>
       <ButtonLink size="sm" href={`${newDeploymentHrefOf(deployment, [])}&live=1`}>
         {hasBegun ? texts.resume : texts.start}
       </ButtonLink>

@@ -64,6 +64,10 @@ it('shows what the last run wrote where there is no feed', () => {
   expect(show({ lastRun: { ...run, status: 'settled' } })).toContain('3,438.04')
 })
 
+it('shows the result of a run that waits for finality', () => {
+  expect(show({ lastRun: { ...run, status: 'settling', reason: '', result: '3,438.04 written' } })).toContain('3,438.04 written')
+})
+
 it('shows no value of a run that agreed on several, because it may be another feed’s', () => {
   expect(show({ lastRun: { ...run, status: 'settled', agreedValues: 20 } })).not.toContain('3,438.04')
 })

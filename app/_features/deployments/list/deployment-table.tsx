@@ -76,11 +76,11 @@ function Name({ deployment, chains }: RowWithChains) {
   const address = ownerAddress(owner)
   return (
     <>
-      <HoverPrefetchLink href={`/deployments/${id}`} className="wrap-anywhere rounded-1 font-medium hover:text-accent hover:underline">
+      <HoverPrefetchLink href={`/deployments/${id}`} className="wrap-anywhere mr-1 rounded-1 font-medium hover:text-accent hover:underline">
         {name}
       </HoverPrefetchLink>{' '}
       {deployment.usesDemoData && (
-        <span className="ml-1 inline-flex align-middle">
+        <span className="inline-flex align-middle">
           <DemoDataBadge />
         </span>
       )}
@@ -149,11 +149,10 @@ function LastRun({ deployment: { lastRun, health } }: Row) {
   const problem = message && <span className={health.state === 'failing' ? 'block text-bad' : 'block text-warn'}>{message}</span>
   if (!lastRun) return problem ?? <span className="text-ink-3">{texts.noRun}</span>
   const { text, tone } = labelOfSummary(lastRun)
+  const { status, result = '', titledReason } = lastRun
+  const outcome = (status === 'settled' && result) || titledReason || lastRun.reason || result
   // A whole address would fill the two lines before the cause appears.
-  const reason = ((lastRun.status === 'settled' && lastRun.result) || lastRun.titledReason || lastRun.reason).replace(
-    /\b0x[0-9a-f]{40}\b/gi,
-    (address) => shortenId(address, 6, 4),
-  )
+  const reason = outcome.replace(/\b0x[0-9a-f]{40}\b/gi, (address) => shortenId(address, 6, 4))
   return (
     <>
       {problem}

@@ -25,7 +25,9 @@ export function SettingsTab({ deployment, chains, substrateChains }: TabProps) {
       <div className="flex gap-4 max-lg:flex-col">
         <Card flush className={COLUMN}>
           <ChangeSection deployment={deployment} />
-          {deployment.status !== 'closed' && deployment.role !== 'viewer' && <MessagesSection id={deployment.id} />}
+          {deployment.status !== 'closed' && deployment.role !== 'viewer' && (
+            <MessagesSection id={deployment.id} hasAlertChannel={deployment.hasAlertChannel} />
+          )}
           {!isGuest && <StatusPageCard deployment={deployment} />}
           {!isGuest && <PublishingSection deployment={deployment} />}
         </Card>
