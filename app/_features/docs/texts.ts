@@ -16,7 +16,7 @@ export const docsTexts = {
   },
   words: {
     title: 'Key terms',
-    hint: 'Concepts has the full glossary',
+    hint: 'the Glossary has every term',
     list: [
       ['Brick', 'One step of a workflow, such as a trigger, an HTTP request, a calculation or a write to a chain.'],
       ['Wire', 'Carries a value from one brick’s output to another’s input. Its colour and symbol show the value’s type.'],

@@ -39,7 +39,10 @@ export function CodeBlock({
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
         tabIndex={0}
         aria-label={label}
-        className={cx('overflow-x-auto rounded-2 p-3', title === undefined && copy && !small && 'pr-9 pointer-coarse:pr-11')}
+        className={cx(
+          'overflow-x-auto rounded-2 p-3',
+          title === undefined && copy && !small && 'mr-8 pr-1 pointer-coarse:mr-11 pointer-coarse:pr-0',
+        )}
       >
         <pre className={cx('figures leading-normal', small ? 'text-2xs' : 'text-xs', wrap && 'wrap-anywhere whitespace-pre-wrap')}>
           {text}

@@ -144,7 +144,7 @@ const InlineTokens = ({ tokens }: { tokens: readonly Token[] }) =>
   })
 
 function InlineToken({ token }: { token: Token }) {
-  if (is(token, 'codespan')) return <code className="figures rounded-1 bg-hover px-1 py-px text-[0.925em]">{token.text}</code>
+  if (is(token, 'codespan')) return <code className="figures break-words rounded-1 bg-hover px-1 py-px text-[0.925em]">{token.text}</code>
   if (is(token, 'strong'))
     return (
       <strong className="font-strong text-ink">
