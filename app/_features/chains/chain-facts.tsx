@@ -42,7 +42,12 @@ function Settings({ chain }: { chain: ChainInfo }) {
       <KeyValue
         facts={[
           { id: 'head', name: texts.head, value: head ? formatCount(head.number) : '–', mono: true },
-          { id: 'gas', name: texts.gasPrice, value: gasPriceWei === null ? '–' : chainTexts.one.gwei(formatGwei(gasPriceWei)), mono: true },
+          {
+            id: 'gas',
+            name: texts.gasPrice,
+            value: gasPriceWei === null ? '–' : chainTexts.one.gwei(truncateDecimals(formatGwei(gasPriceWei), 4)),
+            mono: true,
+          },
         ]}
       />
       <Fold title={texts.more}>

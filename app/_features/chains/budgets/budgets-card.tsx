@@ -5,7 +5,7 @@ import { callApi, routes, toProblem } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { RequireRole } from '@/app/_client/require-role'
 import { refreshQueries, useQuery } from '@/app/_client/use-query'
-import { centsOf, formatCents, formatWei } from '@/app/_format/gas'
+import { centsOf, formatCents, formatWei, sumWei } from '@/app/_format/gas'
 import type { Budget, Budgets } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
@@ -63,6 +63,7 @@ export function BudgetTables({
   const formatAmount = (wei: string) =>
     `${chain.decimals === undefined ? formatWei(wei) : truncateDecimals(formatCoinAmount(wei, chain.decimals), 4)} ${chain.symbol}`
   const usdSuffix = chain.coinUsd === null || spentWei === '0' ? '' : `, ${formatCents(centsOf(spentWei, chain.coinUsd))}`
+  const unlistedWei = BigInt(spentWei) - BigInt(sumWei(spenders.map(({ wei }) => wei)))
 
   async function remove({ kind, of }: Budget) {
     try {
@@ -154,6 +155,9 @@ export function BudgetTables({
         <span className="figures font-normal">{spentWei === '0' ? texts.spentNothing : `${formatAmount(spentWei)}${usdSuffix}`}</span>
       </h3>
       {spenders.length > 0 && <Table caption={texts.spent} columns={spent} rows={spenders} rowKey={({ deployment }) => deployment} />}
+      {spenders.length > 0 && unlistedWei > 0n && (
+        <p className="border-line border-t px-4 py-3 text-ink-3 text-xs">{texts.unlisted(formatAmount(unlistedWei.toString()))}</p>
+      )}
     </>
   )
 }

@@ -24,6 +24,7 @@ export const budgetTexts = {
   removeFailed: 'The budget was not removed',
   spent: 'Spent today',
   spentNothing: 'Nothing was spent today.',
+  unlisted: (amount: string) => `The other ${amount} paid for the chain’s setup, withdrawals, or deployments that are not listed.`,
   ofOwner: 'Owner',
   gas: 'Gas',
   deployment: 'Deployment',
