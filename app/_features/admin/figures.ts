@@ -23,7 +23,10 @@ const plain = (sort: keyof typeof texts.figures, format: (amount: number) => str
 export function figuresOf({ gas }: Usage['sums'], chains: readonly ChainInfo[]): Figure[] {
   const spent = Object.keys(gas).map((chain): Figure => {
     const { name = chain, symbol = '' } = chains.find(({ id }) => id === chain) ?? {}
-    const show: Figure['show'] = (used) => `${truncateDecimals(weiToDecimal(BigInt(used.gas[chain] ?? 0)), 3)} ${symbol}`.trim()
+    const show: Figure['show'] = (used) => {
+      const wei = BigInt(used.gas[chain] ?? 0)
+      return wei === 0n ? '–' : `${truncateDecimals(weiToDecimal(wei), 3)} ${symbol}`.trim()
+    }
     return { id: chain, sort: 'gas', chain, name: texts.gas(name), show }
   })
   return [

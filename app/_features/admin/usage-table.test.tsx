@@ -19,11 +19,11 @@ const row: UsageRow = {
   gas: {},
 }
 
-async function render(isPhone: boolean): Promise<string> {
+async function render(isPhone: boolean, shown = row, sums = shown): Promise<string> {
   setIsPhone(isPhone)
   const handlers = { onSort: vi.fn(), onOwner: vi.fn(), onAction: vi.fn() }
   const table = await mountHook(() =>
-    UsageTable({ rows: [row], figures: figuresOf(row, []), sorting: { sort: 'runs', order: 'desc' }, ...handlers }),
+    UsageTable({ rows: [shown], figures: figuresOf(sums, []), sorting: { sort: 'runs', order: 'desc' }, ...handlers }),
   )
   return renderToStaticMarkup(table.current)
 }
@@ -38,4 +38,13 @@ test('a phone has one column with every figure, and can still sort', async () =>
   const html = await render(true)
   expect(html.match(/<th /g)).toHaveLength(1)
   expect(html).toMatch(/Sort by.*Sort in ascending order.*Running.*2 of 3.*Runs.*1,200.*Failed or refused.*Worker time.*Storage.*Stake/)
+})
+
+test('a chain on which a row spent nothing has a dash, and is left out on a phone', async () => {
+  const spender = { ...row, gas: { 'eip155:1': '1500000000000000000' } }
+  const sums = { ...row, gas: { ...spender.gas, 'eip155:2': '7' } }
+  expect(await render(false, spender, sums)).toMatch(/>1\.5<\/td><td[^>]*>–</)
+  const [, list] = (await render(true, spender, sums)).split('<dl')
+  expect(list).toContain('Gas on eip155:1')
+  expect(list).not.toContain('Gas on eip155:2')
 })

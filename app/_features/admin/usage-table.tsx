@@ -3,6 +3,7 @@ import { HealthBadge } from '@/app/_features/health/health-badge'
 import type { UsageRow } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
+import { cx } from '@/app/_ui/cx'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { shortenId } from '@/app/_ui/format'
 import { useIsPhone } from '@/app/_ui/use-media-query'
@@ -24,7 +25,7 @@ interface Props {
   onAction: (order: AdminAction) => void
 }
 
-/** Deployments or owners with their usage. On a phone, each row lists its figures below its name. */
+/** Deployments or owners with their usage. On a phone, each row lists its figures below its name, and only the chains that it used. */
 export function UsageTable({ rows, figures, sorting, onSort, onOwner, onAction }: Props) {
   const isPhone = useIsPhone()
   const byDeployment = Boolean(rows[0]?.deployment)
@@ -36,13 +37,18 @@ export function UsageTable({ rows, figures, sorting, onSort, onOwner, onAction }
   )
 
   if (isPhone) {
-    const details = [byDeployment ? owner : running, ...figures.map(({ id, name, show }) => ({ id, head: name, cell: show }))]
+    const detailsOf = ({ gas }: UsageRow) => [
+      { ...(byDeployment ? owner : running), isWide: false },
+      ...figures
+        .filter(({ chain }) => chain === undefined || BigInt(gas[chain] ?? 0) !== 0n)
+        .map(({ id, name, show, chain }) => ({ id, head: name, cell: show, isWide: chain !== undefined })),
+    ]
     const cell = (row: UsageRow) => (
       <div className="flex flex-col gap-2 py-2">
         <div>{byDeployment ? <Name row={row} /> : owner.cell(row)}</div>
         <dl className="grid grid-cols-3 gap-x-3 gap-y-1.5">
-          {details.map((detail) => (
-            <div key={detail.id}>
+          {detailsOf(row).map((detail) => (
+            <div key={detail.id} className={cx(detail.isWide && 'col-span-2')}>
               <dt className="text-2xs text-ink-3">{detail.head}</dt>
               <dd className="figures wrap-anywhere flex min-h-6 items-center">{detail.cell(row)}</dd>
             </div>
