@@ -10,10 +10,11 @@ import { KeyFigures } from '@/app/_ui/display/key-figures'
 import { SkeletonRows } from '@/app/_ui/display/skeleton'
 import { Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
-import { formatCount, formatDecimal } from '@/app/_ui/format'
+import { formatCount, formatDecimal, formatSignedPercent } from '@/app/_ui/format'
 import { Card } from '@/app/_ui/layout/card'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
+import { truncateDecimals } from '@/app/_ui/wei'
 import { FaultsCard } from './faults-card'
 import { formatFraction, formatPhaCompact } from './figures'
 import { workerPath } from './people/paths'
@@ -62,6 +63,13 @@ const Loading = () => (
   </Card>
 )
 
+function describeOffence({ level, offPercent, node }: Offence): string {
+  if (level === 4) return texts.twice(node)
+  if (offPercent === null) return texts.other(node)
+  const sign = offPercent.startsWith('-') ? '-' : ''
+  return texts.off(formatSignedPercent(sign + truncateDecimals(offPercent.slice(sign.length), 2)), node)
+}
+
 /** Wrong answers, each with the run that shows it. */
 export function Strikes({ offences }: { offences: readonly Offence[] }) {
   return (
@@ -84,10 +92,14 @@ export function Strikes({ offences }: { offences: readonly Offence[] }) {
           {
             id: 'what',
             head: texts.columns.what,
-            cell: ({ level, offPercent, node }) =>
-              level === 4 ? texts.twice(node) : offPercent === null ? texts.other(node) : texts.off(formatDecimal(offPercent), node),
+            cell: describeOffence,
           },
-          { id: 'run', head: texts.columns.run, cell: ({ run }) => <TextLink href={`/runs/${run}`}>{texts.open}</TextLink> },
+          {
+            id: 'run',
+            head: texts.columns.run,
+            className: 'whitespace-nowrap',
+            cell: ({ run }) => <TextLink href={`/runs/${run}`}>{texts.open}</TextLink>,
+          },
           {
             id: 'proof',
             head: texts.columns.proof,
