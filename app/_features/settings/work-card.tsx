@@ -48,20 +48,16 @@ export function Work({ work, chains }: { work: OwnerWork; chains: readonly Chain
           { id: 'time', name: texts.workerTime, value: formatSpan(workerMs) },
         ]}
       />
-      <p className="mt-3 text-ink-2 text-xs">
-        {[
-          texts.running(formatCount(running)),
-          texts.ended(formatCount(skipped), formatCount(refused), formatCount(failed)),
-          ...writes.map(({ chain, gas, wei }) => {
-            const known = chains.find(({ id }) => id === chain)
-            return texts.spent(
-              `${truncateDecimals(weiToDecimal(BigInt(wei)), 4)} ${known?.symbol ?? ''}`.trim(),
-              known?.name ?? chain,
-              formatCount(BigInt(gas)),
-            )
-          }),
-        ].join(' ')}
-      </p>
+      <div className="mt-3 flex flex-col gap-1 text-ink-2 text-xs">
+        <p>
+          {texts.running(formatCount(running))} {texts.ended(formatCount(skipped), formatCount(refused), formatCount(failed))}
+        </p>
+        {writes.map(({ chain, gas, wei }) => {
+          const known = chains.find(({ id }) => id === chain)
+          const amount = `${truncateDecimals(weiToDecimal(BigInt(wei)), 4)} ${known?.symbol ?? ''}`.trim()
+          return <p key={chain}>{texts.spent(amount, known?.name ?? chain, formatCount(BigInt(gas)))}</p>
+        })}
+      </div>
     </Card>
   )
 }
