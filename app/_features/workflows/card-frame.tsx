@@ -10,13 +10,14 @@ export const CARD_CLASS =
 export const gridClass = (compact: boolean): string =>
   compact ? 'grid gap-2 sm:grid-cols-2 lg:grid-cols-4' : 'grid gap-4 sm:grid-cols-2 lg:grid-cols-3 xl:grid-cols-4'
 
-/** A workflow’s card: a graph on a dotted background, then a title, a sentence and a line of facts. */
+/** A workflow’s card: a graph on a dotted background, then a title, a sentence, its tags and a line of facts. */
 export function CardFrame({
   ref,
   preview,
   title,
   corner,
   text,
+  tags = [],
   live,
   foot,
 }: {
@@ -26,6 +27,7 @@ export function CardFrame({
   title: ReactNode
   corner?: ReactNode
   text: ReactNode
+  tags?: readonly string[]
   /** The live status. */
   live?: ReactNode
   foot: ReactNode
@@ -39,6 +41,7 @@ export function CardFrame({
           {corner}
         </div>
         <p className="break-words text-ink-2 text-xs sm:min-h-9">{text}</p>
+        {tags.length > 0 && <p className="break-words text-ink-3 text-xs">{tags.join(' · ')}</p>}
         {live}
         <div className="mt-auto flex min-h-control-sm flex-wrap items-center gap-x-3 gap-y-1 pt-2 text-ink-3 text-xs">{foot}</div>
       </div>

@@ -32,7 +32,7 @@ const show = (of: FeedLine | undefined, ...runs: RunSummary[]) =>
 
 it('shows what the feed reads, and how the last runs ended, the newest at the right', () => {
   const html = show(line, run(2, 'skipped', '3438.04'), run(1, 'settled', '3441.31'))
-  expect(html).toContain('>3,441.31<')
+  expect(html).toMatch(/>3,441\.31<.*>ETH\/USD</)
   expect(html).not.toContain('3,438.04')
   expect([...html.matchAll(/title="([^"]+)"/g)].map(([, title]) => title)).toEqual(['Run 1: Settled', 'Run 2: Skipped'])
 })

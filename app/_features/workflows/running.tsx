@@ -78,6 +78,7 @@ export function RunningView({
         <span title={result} className={cx('truncate', amount === undefined ? cx('text-xs', !result && 'text-ink-3') : 'figures text-sm')}>
           {amount === undefined ? (result ?? unknown ?? texts.nothing) : formatNumber(amount)}
         </span>
+        {last && line?.unit && <span className="-ml-1.5 min-w-0 flex-1 truncate text-ink-3 text-xs">{line.unit}</span>}
         {chart && (
           <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" className="h-6 w-24 shrink-0">
             <path d={chart.area} fillOpacity={0.09} className="fill-accent" />

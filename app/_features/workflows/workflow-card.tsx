@@ -51,13 +51,11 @@ export function WorkflowCard({ workflow, workflowActions }: { workflow: Workflow
       }
       corner={<WorkflowMenu workflow={workflow} workflowActions={workflowActions} />}
       text={workflow.summary}
+      tags={workflow.tags.slice(0, 3)}
       live={seen && newest && <Running name={workflow.name} deployment={newest.id} />}
       foot={
         <>
           <Deployed workflow={workflow} isInView={seen} />
-          {workflow.tags.slice(0, 3).map((tag) => (
-            <span key={tag}>{tag}</span>
-          ))}
           {outline && outline.bricks.length > 0 && <Problems count={outline.problems} />}
           <span className="ml-auto">
             {texts.edited} <TimeAgo atMs={workflow.updatedMs} />

@@ -70,8 +70,8 @@ const CARDS: Record<Group, Record<string, [icon: string, action: string, reads: 
   },
   chainlink: {
     upkeep: ['repeat', 'Calls performUpkeep when it is due', 'Your checkUpkeep, every 30 seconds'],
-    'functions-request': ['code', 'Answers a request with a price', 'The symbol in a Functions request'],
-    'any-api-request': ['plug', 'Answers a request with a price', 'The symbol in an Any API request'],
+    'functions-request': ['code', 'Answers Functions with a price', 'The symbol in a Functions request'],
+    'any-api-request': ['plug', 'Answers Any API with a price', 'The symbol in an Any API request'],
     'vrf-request': ['dices', 'Answers with verifiable randomness', 'A VRF v2.5 request, and drand'],
     'cre-report': ['signature', 'Calls onReport every five minutes', 'A simulated ETH/USD price'],
     'phala-consumer': ['plug', 'Answers its queue from your API', 'The queue of a PhatRollupAnchor'],
