@@ -8,7 +8,7 @@ import { quorumOf } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
-import { outcomeOf } from '../canvas/nodes/brick-outcome'
+import { branchTaken, outcomeOf } from '../canvas/nodes/brick-outcome'
 import { CustomMark } from '../canvas/nodes/custom-mark'
 import { DemoDataLabel } from '../dry-run/demo-data-label'
 import { failingBrick } from '../dry-run/failing-brick'
@@ -94,6 +94,7 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
               const trace = run.state === 'done' ? outcomeOf(run, catalogue, id, seenBy).trace : undefined
               const port = mainPort(brickLayout)
               const value = port && trace?.outputs[port.id]
+              const branch = trace && !trace.items ? branchTaken(brickLayout, trace.outputs) : undefined
               const fault = trace?.fault?.message ?? (id === blamed ? result?.reason?.message : undefined)
               const hasFailed = run.state === 'done' && fault !== undefined && !staleReason(run.graph, graph, id)
               const problem = hasFailed
@@ -130,7 +131,8 @@ export function ZoneList({ onChoose }: { onChoose?: () => void }) {
                       <span className="block truncate text-ink-3 text-xs">{brickLayout.subtitle}</span>
                     )}
                   </span>
-                  {value !== undefined && (
+                  {branch !== undefined && <span className="figures text-xs">{branch}</span>}
+                  {branch === undefined && value !== undefined && (
                     <span className="figures text-xs">
                       {trace?.items
                         ? cardTexts.items(trace.items.length)

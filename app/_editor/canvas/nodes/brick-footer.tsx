@@ -14,7 +14,7 @@ import { useEditor } from '../../state/context'
 import type { CompletedDryRun, DryRun } from '../../state/dry-run'
 import { cardTexts } from '../../texts/cards'
 import { dryRunPanelTexts } from '../../texts/dry-run-panels'
-import { type BrickOutcome, outcomeOf, sourceOf, stepIdsOf } from './brick-outcome'
+import { type BrickOutcome, branchTaken, outcomeOf, sourceOf, stepIdsOf } from './brick-outcome'
 import { rowOutcomesOf } from './row-outcomes'
 
 /** Shows a brick’s progress during a dry run, and afterwards its outcome, value and duration. */
@@ -147,13 +147,6 @@ function formatOutcome(
   return value === undefined
     ? (branchTaken(brickLayout, trace.outputs) ?? cardTexts.done)
     : formatPortValue(value, type, { prefix, name, short: exactNumberOf(value, type) !== undefined })
-}
-
-/** Names the branch that a brick took, if all that it outputs is one of several signals. */
-function branchTaken({ kind, ports }: BrickLayout, outputs: Readonly<Record<string, unknown>>): string | undefined {
-  const branches = ports.filter(({ side }) => side === 'bottom')
-  if (kind !== 'flow' || branches.length < 2 || ports.some(({ side }) => side === 'right')) return undefined
-  return branches.find(({ id }) => outputs[id] === true)?.title
 }
 
 /** Returns a brick’s main output value with its type and its port’s name. */

@@ -1,3 +1,4 @@
+import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { bricksInside } from '@/app/_graph/instances'
 import {
   type Catalogue,
@@ -83,4 +84,11 @@ export function outcomeOf({ graph, result }: CompletedDryRun, catalogue: Catalog
     shortfall: failed?.shortfall ?? false,
     isPartial: state === 'skipped' && steps.some((one) => one.state === 'ok'),
   }
+}
+
+/** Names the branch that a brick took, if all that it outputs is one of several signals. */
+export function branchTaken({ kind, ports }: BrickLayout, outputs: Readonly<Record<string, unknown>>): string | undefined {
+  const branches = ports.filter(({ side }) => side === 'bottom')
+  if (kind !== 'flow' || branches.length < 2 || ports.some(({ side }) => side === 'right')) return undefined
+  return branches.find(({ id }) => outputs[id] === true)?.title
 }

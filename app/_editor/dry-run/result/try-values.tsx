@@ -4,7 +4,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { TextInput } from '@/app/_ui/controls/text-input'
 import { useShell } from '../../commands/use-run'
 import { useStepName } from '../../show/step-names'
-import { formatPortValue } from '../../show/values'
+import { exactNumberOf, formatPortValue } from '../../show/values'
 import type { TestedValue, TriedValue } from '../../state/dry-run'
 import { dryRunPanelTexts } from '../../texts/dry-run-panels'
 import type { RunFacts } from './run-facts'
@@ -69,7 +69,7 @@ function TryField({ label, tested, triedText, onTry }: TryFieldProps) {
           mono
           className="w-32"
           value={text}
-          placeholder={formatPortValue(tested.value, tested.type, { short: true })}
+          placeholder={formatPortValue(tested.value, tested.type, { short: exactNumberOf(tested.value, tested.type) === undefined })}
           {...(refusal && { 'aria-invalid': true, 'aria-describedby': `${id}refusal` })}
           onChange={({ target }) => setEntry({ triedText, text: target.value, refusal: '' })}
         />
