@@ -11,7 +11,7 @@ import { editorTexts } from '../texts'
 import { cardTexts } from '../texts/cards'
 import { useZoneOutlines } from './elements-context'
 import { useBrickLayouts } from './nodes/brick-layouts-context'
-import { CARD_SIZE, summaryCardBox } from './summary-card-box'
+import { CARD_SIZE, isSummaryCardHidden, summaryCardBox } from './summary-card-box'
 
 /** The “In words” card, below the first bricks. */
 export function CardsLayer() {
@@ -21,11 +21,11 @@ export function CardsLayer() {
   const catalogue = useEditor((state) => state.catalogue)
   const compiled = useEditor((state) => state.compiled)
   const n = useEditor((state) => state.dry.n)
-  const isGuideOpen = useEditor((state) => state.guide !== undefined)
+  const isHidden = useEditor(isSummaryCardHidden)
   const nameChain = useChainName()
   const sentences = useMemo(() => summariseGraph(graph, catalogue, compiled, n, nameChain), [graph, catalogue, compiled, n, nameChain])
   // A workflow that cannot run yet would be described with gaps, or with the examples that replace its missing settings.
-  if (!compiled.result.ok || sentences.length === 0 || isGuideOpen) return null
+  if (!compiled.result.ok || sentences.length === 0 || isHidden) return null
   const { x, y } = summaryCardBox([...boxesOf(graph, brickLayouts).values()], zoneOutlines)
   return (
     <ViewportPortal>

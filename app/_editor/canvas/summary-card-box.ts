@@ -1,5 +1,6 @@
 import type { Box } from '@/app/_graph/geometry'
 import type { ZoneOutline } from '@/app/_graph/zones'
+import type { EditorState } from '../state/editor-state'
 
 /** The size of the “In words” card with a text of usual length, px. */
 export const CARD_SIZE = { width: 404, height: 170 } as const
@@ -14,4 +15,10 @@ export function summaryCardBox(contentBoxes: readonly Box[], zoneOutlines: reado
   const x = Math.min(...boxes.map((box) => box.x)) + INDENT
   const above = boxes.filter((box) => box.x < x + CARD_SIZE.width + INDENT)
   return { x, y: Math.max(...above.map(({ y, height }) => y + height)) + TOP_GAP, ...CARD_SIZE }
+}
+
+/** The card gives way to the guide, and to the Faults panel, whose result and list of workers leave little room for the bricks. */
+export function isSummaryCardHidden({ guide, aside, dry }: Pick<EditorState, 'guide' | 'aside' | 'dry'>): boolean {
+  const showsFaults = aside === 'faults' && dry.run.state !== 'none'
+  return guide !== undefined || showsFaults
 }

@@ -12,7 +12,7 @@ import { LARGE_GRAPH_BRICKS, OVERVIEW_ZOOM } from './flow-elements'
 import { focusBrick, focusPane, topCanvas, userInputCount, viewportAnimationMs } from './focus-brick'
 import { isInView, keepInView, panToShow } from './keep-in-view'
 import { nextBrickPopoverPosition, wirePopoverPosition } from './popover-positions'
-import { CARD_SIZE } from './summary-card-box'
+import { CARD_SIZE, isSummaryCardHidden } from './summary-card-box'
 import { uncoveredAreaOf } from './uncovered-area'
 import { createZoomTarget } from './zoom-target'
 
@@ -41,7 +41,7 @@ export function useCanvasHandle(elementsRef: RefObject<CanvasElements>, readOnly
       const { zoneOutlines, nodes, groups, notes } = elementsRef.current
       // The card appears once the workflow compiles, so its room is kept free before that. A guide replaces it.
       const cardHeights = cardBoxesOf(flowStore.getState().domNode).map(({ height }) => height)
-      const cardHeight = store.getState().guide ? 0 : Math.max(CARD_SIZE.height, ...cardHeights)
+      const cardHeight = isSummaryCardHidden(store.getState()) ? 0 : Math.max(CARD_SIZE.height, ...cardHeights)
       return { zoneOutlines, nodes, parts: [...groups, ...notes], cardHeight, area }
     },
     [elementsRef, flowStore, store],
