@@ -37,9 +37,11 @@ export function InvitationRow({ invitation: { state, operator, expiresMs }, numb
   const isUsable = isOpen && isCurrent && command !== undefined
   return (
     <li aria-label={texts.row(number)} className={ROW}>
-      <div className="flex flex-wrap items-center gap-2">
-        <span className="font-medium">{texts.row(number)}</span>
-        <span className="grow text-ink-2">{isOpen ? texts.waiting(formatDay(expiresMs)) : texts.expired}</span>
+      <div className="flex items-center gap-2">
+        <div className="flex min-w-0 flex-1 flex-wrap gap-x-2">
+          <span className="font-medium">{texts.row(number)}</span>
+          <span className="text-ink-2">{isOpen ? texts.waiting(formatDay(expiresMs)) : texts.expired}</span>
+        </div>
         {!isUsable && (
           <Button size="sm" disabled={busy} onClick={actions.onReplace}>
             {texts.replace}
@@ -49,9 +51,10 @@ export function InvitationRow({ invitation: { state, operator, expiresMs }, numb
           {texts.withdraw}
         </Button>
       </div>
-      {isUsable && <CodeBlock wrap small label={texts.command(number)} text={command} className="[&_pre]:pr-6" />}
+      {isUsable && (
+        <CodeBlock wrap small label={texts.command(number)} text={command} className="[&_pre]:pr-6 pointer-coarse:[&_pre]:pr-9" />
+      )}
       {isOpen && !isCurrent && <ToneText tone="warn">{texts.otherNeeds}</ToneText>}
-      {isOpen && isCurrent && !command && <p className="text-ink-3">{texts.unknownCommand}</p>}
     </li>
   )
 }

@@ -49,6 +49,7 @@ function Invitations({ owner, wanted, ...needs }: Props) {
           return { invitation, isCurrent, command: isUsable ? joinCommand(url, token, invitation.chains, chains) : undefined }
         })
         const commands = rows.flatMap(({ command }) => command ?? [])
+        const hasHiddenCommand = rows.some(({ invitation, isCurrent, command }) => invitation.state === 'open' && isCurrent && !command)
         return (
           <>
             <p className="text-ink-2">{commands.length > 0 ? texts.once : texts.lead}</p>
@@ -79,6 +80,7 @@ function Invitations({ owner, wanted, ...needs }: Props) {
                 ))}
               </ol>
             )}
+            {hasHiddenCommand && <p className="text-ink-3">{texts.unknownCommand}</p>}
             {commands.length > 0 && isLoopback(url) && (
               <p className="text-ink-3">
                 {texts.loopback}{' '}

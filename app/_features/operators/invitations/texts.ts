@@ -16,7 +16,7 @@ export const invitationTexts = {
   online: 'Online',
   offline: 'Not connected',
   count: (joined: number, total: number) => `${joined} of ${total} joined`,
-  unknownCommand: 'Its command is no longer shown. It still works; replace it if you have not sent it.',
+  unknownCommand: 'Earlier commands are no longer shown, but still work. Replace an invitation if you have not sent its command.',
   otherNeeds: 'It was made for other chains or secrets. Replace it, and send the new command.',
   replace: 'Replace',
   withdraw: 'Withdraw',
