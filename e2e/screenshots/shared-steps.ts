@@ -62,5 +62,5 @@ export const openWorkflowMenu = (page: Page) => page.getByRole('button', { name:
 export const waitForStressTest = (page: Page) =>
   page
     .getByRole('region', { name: 'Checks' })
-    .getByText(/^Stress test: (passed|bad data gets through|misses true events|no findings)/)
+    .getByText(/^Stress test: (passed|bad data gets through|real moves get blocked|no findings)/)
     .waitFor()

@@ -59,7 +59,7 @@ it('says “passed” only of a complete stress test that nothing got through, a
   const crash = (outcome: 'missed' | 'held', providers: number) =>
     statusOf({ verdict: 'safe', events: [{ event: 'crash', sources: [], providers, node: 'feed', value: '80', outcome, cause }] })
   expect(crash('missed', 1)).toMatchObject({ tone: 'warn', note: 'A fall of 85\u00a0%: feed stays at 80. Blocked by limit. Remove it.' })
-  expect(crash('held', 3).status).toBe('misses true events')
+  expect(crash('held', 3).status).toBe('real moves get blocked')
   expect(crash('held', 1)).toMatchObject({ status: 'passed', note: expect.stringContaining('Held by limit') })
   expect(statusOf({ verdict: 'reached', summary: '2 of 9 corrupted responses reach the chain.' })).toMatchObject({
     status: 'bad data gets through',

@@ -25,7 +25,7 @@ export const checkTexts = {
   stressIs: {
     safe: 'passed',
     reached: 'bad data gets through',
-    missed: 'misses true events',
+    missed: 'real moves get blocked',
     inconclusive: 'no result',
     idle: 'not tested',
     'no-sources': 'no sources',

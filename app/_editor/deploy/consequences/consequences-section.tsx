@@ -74,13 +74,7 @@ export function ConsequencesSection({
               {groupRepeats(items).map(({ first, repeats }) => (
                 <li key={consequenceKey(first)} className="py-2 first:pt-1">
                   <ConsequenceItem {...editing} consequence={first} mayFold={consequences.length > MAX_UNFOLDED} />
-                  {repeats.length > 0 && (
-                    <Folded summary={texts.repeats(repeats.length)}>
-                      {repeats.map((repeat) => (
-                        <ConsequenceItem key={consequenceKey(repeat)} {...editing} consequence={repeat} mayFold={false} />
-                      ))}
-                    </Folded>
-                  )}
+                  <RepeatedConsequences {...editing} repeats={repeats} />
                 </li>
               ))}
             </ul>
@@ -89,6 +83,18 @@ export function ConsequencesSection({
       })}
       {isChecking && <p className="text-ink-3">{texts.stillChecking(isStressing, isRehearsing)}</p>}
     </section>
+  )
+}
+
+/** The further warnings of one kind, folded under their number. Renders nothing if there are none. */
+export function RepeatedConsequences({ repeats, ...editing }: Editing & { repeats: readonly Consequence[] }) {
+  if (repeats.length === 0) return null
+  return (
+    <Folded summary={texts.repeats(repeats.length)}>
+      {repeats.map((repeat) => (
+        <ConsequenceItem key={consequenceKey(repeat)} {...editing} consequence={repeat} mayFold={false} />
+      ))}
+    </Folded>
   )
 }
 

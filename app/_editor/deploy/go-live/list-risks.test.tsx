@@ -79,3 +79,23 @@ it.each([
 it('says that the first run starts immediately if the trigger’s condition is already met', () => {
   expect(listRisks({ ...noRisks, startsAtOnce: true })).toMatchObject([{ result: expect.stringContaining('first run starts immediately') }])
 })
+
+it('gives warnings of one kind one line, and keeps their texts', () => {
+  const consequences = ['a.test', 'b.test', 'c.test'].map((host) => ({ harm: 'data', code: 'insecure_url', result: `${host} uses http.` }))
+  const grouped = listRisks({ ...noRisks, consequences })
+  const html = renderToStaticMarkup(
+    <RiskList risks={grouped} graph={emptyGraph('Rain')} form={formOf()} change={() => {}} onStep={() => {}} />,
+  )
+  expect(html.match(/<li\b/g)).toHaveLength(1)
+  expect(html).toMatch(/a\.test.*2 more of this kind.*b\.test.*c\.test/)
+})
+
+it('leads a small committee to the operators’ step', () => {
+  const consequences = [{ harm: 'data', code: 'few_operators', result: 'One faulty member can forge any value.' }]
+  expect(listRisks({ ...noRisks, consequences })).toMatchObject([{ step: 'operators' }])
+})
+
+it('says in a sentence that the stress test’s true events are missed', () => {
+  const stress = { state: 'done', result: { verdict: 'safe', events: [{ event: 'crash', outcome: 'missed', providers: 3 }] } }
+  expect(listRisks({ ...noRisks, stress })).toMatchObject([{ result: expect.stringContaining('may not reach the chain') }])
+})

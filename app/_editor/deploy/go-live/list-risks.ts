@@ -6,6 +6,7 @@ import type { OfferedChain } from '../chain-terms'
 import { describeDryRun, type LastDryRun } from '../checks/dry-run-check'
 import { describeStress } from '../checks/stress-check'
 import { checkTexts } from '../checks/texts'
+import { groupRepeats } from '../consequences/group-repeats'
 import { confirmationOf } from '../consequences/list-consequences'
 import { deployTexts } from '../texts'
 import type { StepId } from './answers'
@@ -18,9 +19,11 @@ export interface Risk extends Consequence {
   step?: StepId | undefined
   /** The deployment that already writes to the same chain. */
   existing?: string
+  /** Further warnings of the same kind, which share its line. */
+  repeats?: readonly Consequence[]
 }
 
-const STEP_OF_CODE: Readonly<Record<string, StepId>> = { no_controller: 'approvers' }
+const STEP_OF_CODE: Readonly<Record<string, StepId>> = { few_operators: 'operators', no_controller: 'approvers' }
 
 interface RiskFacts {
   consequences: readonly Consequence[]
@@ -38,7 +41,9 @@ interface RiskFacts {
 
 /** Lists everything that is still at risk: what must be accepted, a second deployment on a chain, other warnings, and open steps. */
 export function listRisks({ consequences, lastDryRun, startsAtOnce, stress, steps, deployments, chains }: RiskFacts): Risk[] {
-  const warnings = consequences.map((one): Risk => ({ ...one, step: STEP_OF_CODE[one.code ?? ''] }))
+  const warnings = groupRepeats(consequences).map(
+    ({ first, repeats }): Risk => ({ ...first, repeats, step: STEP_OF_CODE[first.code ?? ''] }),
+  )
   const duplicates = deployments.flatMap(({ id, chains: evm, substrateChains = [] }): Risk[] => {
     const chain = chains.find((one) => [...evm, ...substrateChains].includes(one.id))
     return chain ? [{ harm: 'other', result: texts.alreadyLive(chain.name), existing: id }] : []
@@ -69,7 +74,9 @@ function listDryRunWarning(last: LastDryRun, deployments: readonly DeploymentSum
 function listStressWarning(stress: StressState | undefined): Risk[] {
   if (!stress || (stress.state === 'done' && stress.result.verdict === 'reached')) return []
   const { tone, status, note } = describeStress(stress, false)
-  return tone === 'warn' ? [{ harm: 'data', result: `${checkTexts.stress(status)}.`, cause: note }] : []
+  if (tone !== 'warn') return []
+  const result = status === checkTexts.stressIs.missed ? texts.review.missedMoves : `${checkTexts.stress(status)}.`
+  return [{ harm: 'data', result, cause: note }]
 }
 
 /** Whether a risk is shown in red. */

@@ -77,7 +77,7 @@ export function ReviewSheet(props: ReviewSheetProps) {
                 {risks.length > 0 && <RiskList risks={risks} form={form} change={change} graph={graph} onEdit={onEdit} onStep={onStep} />}
                 {risks.length === 0 && <p className="text-ink-2">{texts.review.noRisks}</p>}
                 {isStressing && <p className="text-ink-3">{consequenceTexts.stillChecking(true, false)}</p>}
-                {!isDone && steps.some(({ open }) => open.length > 0) && <p className="text-ink-3">{texts.review.later}</p>}
+                {!isDone && risks.some(({ step }) => step) && <p className="text-ink-3">{texts.review.later}</p>}
               </div>
             </SheetSection>
             {props.terms}

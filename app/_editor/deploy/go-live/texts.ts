@@ -32,6 +32,7 @@ export const goLiveTexts = {
     fixIn: (step: string) => `Fix under ${step}`,
     later: 'A step that you leave open goes on the deployment’s checklist. Naming operators or approvers later takes a new version.',
     details: 'Checks and all settings',
+    missedMoves: 'The stress test found that a real crash, rally or depeg may not reach the chain.',
     dryRunRemedy: 'Before you sign, do a dry run with real data. You find it under “Checks and all settings”.',
   },
   trial: {
@@ -73,6 +74,7 @@ export const goLiveTexts = {
     label: 'Chain',
     add: 'Add a chain',
     none: 'This installation has no real chain yet.',
+    notChosen: (added: string, chosen: string) => `${chosen} stays selected. To use ${added}, choose it above once its setup is done.`,
     askAdmin: 'Ask an admin to add one. You can close this and come back.',
     stranded: (bricks: readonly string[]) =>
       `${bricks.join(', ')} would still write to a local chain. Close this sheet, change the chain in that brick, and choose Go live again.`,
@@ -83,12 +85,15 @@ export const goLiveTexts = {
   operators: {
     question: 'Who runs it?',
     why: 'Four independent operators tolerate one that fails or lies.',
+    committee: 'Committee',
     nameAll: (count: number) => `The addresses match: name ${count === 1 ? 'this operator' : `all ${count}`}`,
     none: 'No operator is named yet.',
   },
   approvers: {
     question: 'Who must approve later changes?',
     why: 'Name three people, of whom two must agree. Each confirms their key with a link.',
+    unconfirmed: (count: number) =>
+      `${count === 1 ? '1 approver must confirm their key' : `${count} approvers must confirm their keys`} before you can sign.`,
   },
   alerts: {
     question: 'Who is told when it fails?',
@@ -96,13 +101,13 @@ export const goLiveTexts = {
     signIn: 'Sign in to see your alert channel',
     monitor: 'Outside monitor',
     monitorHelp: 'The ping URL of a check at Healthchecks.io or Uptime Kuma. It alerts you if this whole installation dies.',
-    monitored: (host: string) => `${host} watches this installation.`,
+    monitored: (host: string) => `The outside monitor at ${host} watches this installation.`,
     monitorNeedsAdmin: 'An admin sets the outside monitor on the Admin page.',
   },
   gas: {
     question: 'Who pays for gas?',
     why: 'The installation’s relayer sends every transaction. If it holds too little for about three weeks of planned writes, a transfer for 30 days is proposed. A value that moves often uses more.',
-    balance: (amount: string) => `It holds ${amount}.`,
+    balance: (amount: string) => `The relayer holds ${amount}.`,
     funded: 'Funded',
     short: (name: string) => `The relayer on ${name} needs funds.`,
     unknown: (name: string) => `The relayer’s balance on ${name} is not known yet.`,

@@ -7,14 +7,18 @@ import { useSteps } from './use-steps'
 const chain = { ...localChain, id: 'eip155:8453', name: 'Base' }
 const to = (contract) => ({ targets: { write: [{ chain: chain.id, contract }] } })
 
-async function openIn(step, fields, { balanceWei = '1000', budgets = [{ of: null, weiPerDay: '1' }], substrate, shown } = {}) {
+async function openIn(
+  step,
+  fields,
+  { balanceWei = '1000', budgets = [{ of: null, weiPerDay: '1' }], substrate, shown, awaitedApprovers = [] } = {},
+) {
   const listChains = substrate
     ? { chains: [], substrateChains: [{ ...chain, ...substrate }] }
     : { chains: [{ ...chain, relayer: { targetWei: '1000', balanceWei } }], substrateChains: [] }
   answerApi({ listChains, getBudgets: { budgets } })
   const form = formOf({ ...to('feed'), signer: addressOfByte(7), ...fields })
   const quote = { costs: [{ chain: chain.id, weiPerFirstWrite: '0' }] }
-  const deploying = { form, quote, directory: {}, awaitedApprovers: [], settlements: [{ feed: {} }], generation: 2 }
+  const deploying = { form, quote, directory: {}, awaitedApprovers, settlements: [{ feed: {} }], generation: 2 }
   const steps = await mountHook(() => useSteps(deploying, { chains: [chain] }, shown))
   return steps.current.find(({ id }) => id === step)?.open
 }
@@ -56,4 +60,22 @@ test.each([
     { shown: [{ code: 'no_controller', chain: warned }] },
   )
   expect(open.filter((message) => message.includes('no controller'))).toHaveLength(count)
+})
+
+test.each([
+  [[], ['A committee of 1 tolerates no faulty operator.']],
+  [[{ code: 'few_operators' }], []],
+])('a small committee is not repeated beside its warning: %j', async (shown, open) => {
+  expect(await openIn('operators', { runBy: 'operators', operators: someOperators(1) }, { shown })).toEqual(open)
+})
+
+test('unconfirmed approvers are counted in one line', async () => {
+  const awaitedApprovers = [1, 2, 3].map(addressOfByte)
+  const fields = {
+    runBy: 'operators',
+    operators: someOperators(4),
+    approvers: awaitedApprovers.join('\n'),
+    chains: { [chain.id]: { controller: addressOfByte(9) } },
+  }
+  expect(await openIn('approvers', fields, { awaitedApprovers })).toEqual(['3 approvers must confirm their keys before you can sign.'])
 })

@@ -21,7 +21,7 @@ const messagesOf = (...checks: { findings: { message: string }[] }[]) =>
 
 /**
  * Lists the steps that apply to the workflow. The checklist’s own checks judge the answers, so the two cannot disagree. A missing controller
- * is left out if one of the warnings that are `shown` beside the steps says so already.
+ * or a small committee is left out if one of the warnings that are `shown` beside the steps says so already.
  */
 export function useSteps(deploying: Deploying, context: FormContext, shown: readonly DeploymentWarning[] = []): Step[] {
   const { form, account, directory, awaitedApprovers, settlements, generation } = deploying
@@ -31,8 +31,11 @@ export function useSteps(deploying: Deploying, context: FormContext, shown: read
   const offline = form.operators.filter((one) => list && !withPresence(one, list).isOnline).map(({ name }) => name)
   const operators = form.runBy === 'workers' ? null : { count: form.operators.length, offline, pendingChains: [], hasCopies: true }
   const read = approversOfForm(form, context)
-  const approvers =
-    read.ok && read.approvers ? { ...read.approvers, count: typedAddresses(form).length, unconfirmed: awaitedApprovers } : null
+  // The checklist has a finding for each unconfirmed approver. The step counts them in one line instead.
+  const approvers = read.ok && read.approvers ? { ...read.approvers, count: typedAddresses(form).length, unconfirmed: [] } : null
+  const unconfirmed = awaitedApprovers.length > 0 ? [texts.approvers.unconfirmed(awaitedApprovers.length)] : []
+  const isSizeWarned = operators !== null && shown.some(({ code }) => code === 'few_operators')
+  const operatorFindings = checkOperators({ operators }).findings.filter(({ key }) => !(isSizeWarned && key === 'few'))
   const destinations = readDestinations(form, context)
   const needsController = settlements.some(({ feed, answer }) => feed || answer?.contract === 'requests')
   const unwarned = gas.filter(({ chain: { id } }) => !shown.some(({ code, chain }) => code === 'no_controller' && chain === id))
@@ -42,8 +45,10 @@ export function useSteps(deploying: Deploying, context: FormContext, shown: read
   })
   const open: Partial<Record<StepId, string[]>> = {
     consumer: form.consumer ? [] : [texts.consumer.none],
-    operators: operators?.count === 0 ? [texts.operators.none] : messagesOf(checkOperators({ operators })),
-    approvers: read.ok ? messagesOf(checkApproversItem({ approvers, operators }), checkController({ chains: controlled })) : [read.missing],
+    operators: operators?.count === 0 ? [texts.operators.none] : messagesOf({ findings: operatorFindings }),
+    approvers: read.ok
+      ? [...unconfirmed, ...messagesOf(checkApproversItem({ approvers, operators }), checkController({ chains: controlled }))]
+      : [read.missing],
     alerts: messagesOf(
       checkAlerts({ channel: channel ?? null }),
       ...(safeguards ? [checkMonitor({ ...safeguards, nowMs: Date.now() })] : []),
