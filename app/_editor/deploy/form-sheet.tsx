@@ -95,8 +95,10 @@ export function FormSheet(props: FormSheetProps) {
     meta: content && usesDemoData(content, catalogue) ? <DemoDataBadge /> : undefined,
     aside: (
       <>
-        {!isOneColumn && costs}
+        {!isOneColumn && !goLive && costs}
         <SignSection deploying={deploying} chains={chains} />
+        {/* Go live’s terms are longer, and would be cut off below the costs. */}
+        {!isOneColumn && goLive && costs}
       </>
     ),
     isLocked,

@@ -220,7 +220,7 @@ export const deployTexts = {
   sending: 'Deploying…',
   done: 'Deployed',
   doneUpgrade: 'New version deployed',
-  doneText: 'The trigger now starts runs.',
+  doneText: 'It now runs whenever its trigger fires.',
   doneFirstRun: 'The first run has started.',
   firstRun: {
     offer: 'The first run waits for the schedule. You can also start it now: it is a real run, with its calls and messages.',

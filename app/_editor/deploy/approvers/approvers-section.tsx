@@ -22,6 +22,7 @@ export function ApproversSection({ form, change, context }: PolicyProps & { cont
         <Field label={texts.addresses} optional help={texts.help} error={errorOf('approvers')}>
           <TextArea
             mono
+            className="field-sizing-content min-h-14"
             rows={Math.max(2, count + 1)}
             placeholder={texts.placeholder}
             value={form.approvers}

@@ -64,6 +64,7 @@ export function ChainStep({ goLive, deploying, context: { chains }, graph, conte
       {inSetup.map((one) => (
         <div key={one.id}>
           <SetupCard chain={one} />
+          {chain && chain.id !== one.id && <p className="mt-2 text-ink-2">{texts.notChosen(one.name, chain.name)}</p>}
         </div>
       ))}
       {isAdmin && inSetup.length === 0 && (

@@ -74,7 +74,7 @@ export function OwnerStep({ goLive, deploying, onNext }: StepProps) {
           {texts.connect}
         </Button>
       )}
-      {!account && <p className="text-ink-3">{texts.signInHelp(secrets)}</p>}
+      {!account && <p className="text-ink-3">{`${texts.none} ${texts.signInHelp(secrets)}`}</p>}
       <OtherWallets />
       {wallet.state === 'connecting' && <WalletWait onCancel={cancel} />}
     </StepForm>

@@ -52,9 +52,17 @@ export function OperatorsStep({ deploying, context, open, onNext }: StepProps) {
           wanted={Math.max(0, MIN_OPERATORS - ready.length)}
         />
       )}
-      <RunBySection form={form} change={change} quote={quote} context={context} directory={directory} isInviting={isNaming} />
+      <RunBySection
+        title={texts.operators.committee}
+        form={form}
+        change={change}
+        quote={quote}
+        context={context}
+        directory={directory}
+        isInviting={isNaming}
+      />
       {isNaming && form.operators.length === 0 && ready.length > 0 && (
-        <Button variant="primary" className="self-start" onClick={nameAll}>
+        <Button variant={ready.length >= MIN_OPERATORS ? 'primary' : 'secondary'} className="self-start" onClick={nameAll}>
           {texts.operators.nameAll(ready.length)}
         </Button>
       )}

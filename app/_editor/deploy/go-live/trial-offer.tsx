@@ -9,6 +9,7 @@ import { findThrowawayKey } from '@/app/_features/wallet/throwaway'
 import type { DeploymentSummary } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { TextLink } from '@/app/_ui/controls/text-link'
+import { cx } from '@/app/_ui/cx'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatCount, shortenId } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
@@ -42,7 +43,10 @@ export function TrialOffer({ trial: { id, name, version, owner, status, stakePha
     <section
       ref={section}
       aria-label={texts.label}
-      className="mx-4 mt-4 flex flex-col items-start gap-2 rounded-3 border border-accent-line bg-accent-soft p-4 text-xs [overflow-wrap:anywhere] md:mx-6 md:mt-6"
+      className={cx(
+        'mx-4 mt-4 flex flex-col items-start gap-2 rounded-3 border p-4 text-xs [overflow-wrap:anywhere] md:mx-6 md:mt-6',
+        sent?.isDone ? 'border-line-strong' : 'border-accent-line bg-accent-soft',
+      )}
     >
       {sent?.isDone === false && <Proposed proposal={sent.proposal} />}
       {sent?.isDone && (

@@ -20,10 +20,12 @@ interface RunByProps extends PolicyProps {
   directory: OperatorDirectory
   /** Invitations are shown beside this section, so an empty directory needs no advice. */
   isInviting?: boolean
+  /** Replaces the heading where the question above the section already asks who runs it. */
+  title?: string
 }
 
 /** Who runs the deployment: simulated workers, named operators, or operators that are drawn from the open pool. */
-export function RunBySection({ context, directory, isInviting = false, ...policy }: RunByProps) {
+export function RunBySection({ context, directory, isInviting = false, title = texts.title, ...policy }: RunByProps) {
   const { form, change } = policy
   const generation = generationFor(form, context)
   const signed = context.running && operatorsOf(context.running)
@@ -36,7 +38,7 @@ export function RunBySection({ context, directory, isInviting = false, ...policy
   }
 
   return (
-    <SheetSection title={texts.title} hint={generation === 1 ? texts.firstGeneration : undefined}>
+    <SheetSection title={title} hint={generation === 1 ? texts.firstGeneration : undefined}>
       <div className="flex flex-col gap-3 text-xs">
         {(generation === 2 || !hasWorkers) && (
           <Segmented

@@ -28,14 +28,14 @@ import { Done } from './done'
 
 /** What will be signed. Renders nothing until the act is complete, and the sign button says what it still needs. */
 export function SignSection({ deploying, chains }: { deploying: Deploying; chains: readonly OfferedChain[] }) {
-  const { account, act, willStartRun, approversInForce } = deploying
+  const { account, act, willStartRun, approversInForce, stage } = deploying
   if (!account || !act) return null
   const targets = 'terms' in act ? Object.values(act.terms.targets).flat() : []
   const ownNote = targets.some(({ contract }) => contract === 'safe') ? deployTexts.signNoteSafe : deployTexts.signNote
   const signNote = approversInForce ? proposalTexts.note(approversInForce) : ownNote
   const note = willStartRun ? `${signNote} ${deployTexts.signFirstRun}` : signNote
   return (
-    <SheetSection title={signTexts.title}>
+    <SheetSection title={stage.phase === 'done' ? signTexts.signedTitle : signTexts.title}>
       <SignedText act={act} chains={chains} note={note} />
     </SheetSection>
   )

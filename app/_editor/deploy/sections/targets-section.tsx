@@ -139,7 +139,7 @@ export function TargetsSection({
                   label={deployTexts.addChain}
                   align="start"
                   trigger={
-                    <Button variant="ghost" size="sm" className="mt-1" icon={<Plus size={12} aria-hidden="true" />}>
+                    <Button variant="ghost" size="sm" className="mt-1 disabled:invisible" icon={<Plus size={12} aria-hidden="true" />}>
                       {deployTexts.addChain}
                     </Button>
                   }

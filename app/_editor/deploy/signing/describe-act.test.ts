@@ -33,3 +33,8 @@ it('names the contracts, operators, controller and state of an upgrade', () => {
     /replace the running version.*call the contract 0x090909.*3 of these operators.*A, B, C and D.*0x070707.* can hand.*from empty/,
   )
 })
+
+it('says that a single operator decides alone', () => {
+  const terms: DeploymentTerms = { ...runningTerms, committee: { operators: someOperators(1) } }
+  expect(describeAct({ action: 'deploy', ...common, terms }, [localChain])).toContain('One operator, A, decides each result.')
+})

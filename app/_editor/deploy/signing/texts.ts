@@ -5,6 +5,7 @@ export const signTexts = {
   throwawayOwner:
     'This throwaway key is lost with the browser’s data, and only approvers can replace an owner later. Select a wallet above.',
   title: 'What you sign',
+  signedTitle: 'What you signed',
   exact: 'Exact text to sign',
   actions: {
     deploy: (name: string) => `You deploy “${name}”.`,
@@ -23,10 +24,13 @@ export const signTexts = {
   },
   workers: (q: number, n: number) =>
     n === 1 ? 'One simulated worker decides each result.' : `${q} of ${n} simulated workers must agree on each result.`,
-  operators: (q: number, names: readonly string[]) => `${q} of these operators must agree on each result: ${listFormat.format(names)}.`,
+  operators: (q: number, names: readonly string[]) =>
+    names.length === 1
+      ? `One operator, ${names[0]}, decides each result.`
+      : `${q} of these operators must agree on each result: ${listFormat.format(names)}.`,
   movable: { feed: 'feeds', requests: 'router' },
   controller: (account: string | undefined, what: readonly string[], chain: string) =>
-    `${account ?? 'Nobody'} can hand its ${listFormat.format(what)} on ${chain} to another deployment${account ? ', with two days’ notice' : ''}.`,
+    `${account ? `The controller ${account}` : 'Nobody'} can hand its ${listFormat.format(what)} on ${chain} to another deployment${account ? ', with two days’ notice' : ''}.`,
   group: (account: string | undefined, chain: string) =>
     `A group writes its feeds on ${chain} together. ${account ? `${account} can freeze it at once` : 'Nobody can freeze it'}.`,
   substrateAccount: (controller: string, chain: string) =>
