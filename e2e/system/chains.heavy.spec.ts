@@ -153,7 +153,7 @@ test('chains behind public nodes are added on the page and funded as it says, an
   await addAndFund(page, slow, 'base fee and tip')
   const relayer = await addAndFund(page, legacy, 'gas price')
   await addAndFund(page, onDemand, 'base fee and tip')
-  const notice = page.getByRole('status').filter({ hasText: 'Not final yet.' })
+  const notice = page.getByRole('status').filter({ hasText: /Not (sent|final) yet\./ })
 
   await test.step('an empty relayer', async () => {
     await openWhenReady(page, legacy)

@@ -75,7 +75,7 @@ export function RunHeader({ run, view, chains, verified }: { run: Run; view: Run
             <a href={evidencePath(run.id)} download={`run-${run.number}.evidence.json`} className={buttonClass({ variant: 'secondary' })}>
               <Download size={14} aria-hidden="true" />
               {runTexts.evidence}
-              {bytes !== undefined && <span className="figures font-normal text-2xs text-ink-3">{formatBytes(bytes)}</span>}
+              {bytes !== undefined && <span className="figures font-normal text-2xs text-ink-3 max-sm:hidden">{formatBytes(bytes)}</span>}
             </a>
           ) : (
             <Button icon={<Download size={14} aria-hidden="true" />} disabledReason={noEvidenceReason(run, view)}>

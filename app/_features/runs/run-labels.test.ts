@@ -44,12 +44,13 @@ describe('a run in words', () => {
   })
   it('gives the spread of the chosen value, and of no other', () => {
     const view = foldRun(sampleRuns.settled)
-    const off = { eth: '-0.01', btc: '0.5', picked: '0.2' }
+    const off = { eth: '-0.01', btc: '0.5', equal: '0', picked: '0.2' }
     const members = view.members.map((member) => ({ ...member, sight: { ...member.sight, off } }))
     const several = { ...view, members, agreement: { ...view.agreement, unverified: ['picked'] } }
-    expect(['eth', 'btc', 'picked', 'text'].map((brick) => labelOfStage('agree', several, brick))).toEqual([
+    expect(['eth', 'btc', 'equal', 'picked', 'text'].map((brick) => labelOfStage('agree', several, brick))).toEqual([
       expect.stringMatching(/^5 of 7 within 0\.010*\s%$/),
       expect.stringMatching(/^5 of 7 within 0\.50*\s%$/),
+      '5 of 7 agree',
       '5 of 7 answered',
       '5 of 7 agree',
     ])

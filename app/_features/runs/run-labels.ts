@@ -51,7 +51,7 @@ export function labelOfRun(view: RunView, messageOnly = false): StatusLabel {
  * Whether the committee has signed a report for a chain, but none has been sent. Negative slots are ignored: they sign the run’s outcome,
  * not a report.
  */
-const hasUnsentReports = ({ members, settlements, failedDeliveries }: RunView): boolean =>
+export const hasUnsentReports = ({ members, settlements, failedDeliveries }: RunView): boolean =>
   settlements.length + failedDeliveries.length === 0 && members.some(({ attestations }) => attestations.some(({ slot }) => slot >= 0))
 
 const RUNNING_LABELS: Record<Exclude<StageId, 'settle' | 'final'>, StatusLabel> = {
@@ -91,15 +91,17 @@ export const observedValues = ({ sight }: MemberView, brick: string | undefined)
   brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
 
 function agreeStageLabel({ members, agreement, refusal }: RunView, brick: string | undefined): string | undefined {
-  if (refusal) return `${refusal.got} agree, ${refusal.need} needed`
+  if (refusal) return runTexts.agreed.squares(refusal.got, refusal.need)
   if (!agreement) return undefined
   const inliers = members.filter(({ sight }) => sight.state === 'in')
   const count = `${inliers.length} of ${members.length}`
-  if (brick === undefined) return `${count} agree`
+  const agreeing = `${count} ${inliers.length === 1 ? 'agrees' : 'agree'}`
+  if (brick === undefined) return agreeing
   if (agreement.unverified?.includes(brick)) return `${count} answered`
   const deviations = inliers.flatMap(({ sight }) => (sight.state === 'in' && sight.off[brick]) || [])
   const maxDeviation = deviations.map((off) => off.replace('-', '')).sort((a, b) => Number(b) - Number(a))[0]
-  return maxDeviation === undefined ? `${count} agree` : `${count} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
+  if (maxDeviation === undefined || Number(maxDeviation) === 0) return agreeing
+  return `${count} within ${formatFixedPercent(maxDeviation).replace('+', '')}`
 }
 
 function attestStageLabel({ members, committee }: RunView): string | undefined {

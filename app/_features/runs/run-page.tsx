@@ -31,7 +31,7 @@ import { RunPicture } from './picture/run-picture'
 import { formatOf, hasDetails, isRunByOperators, readAgreed, readBundleParts, writesToNoChain } from './read-run'
 import { ResultLead, RunPayments } from './result/result-card'
 import { RunHeader } from './run-header'
-import { endedWithoutCommittee, mainBrick, observedValues, withNumberedCities } from './run-labels'
+import { endedWithoutCommittee, hasUnsentReports, mainBrick, observedValues, withNumberedCities } from './run-labels'
 import { RunSkeleton } from './run-skeleton'
 import { runTexts } from './texts'
 import { isRunFinal, type LiveRun, useRun } from './use-run'
@@ -107,6 +107,7 @@ export function RunBody({ live, run, chains, substrateChains, verified, checks }
   const brick = chosenBrick ?? mainBrick(view, (candidate) => hasAmount(view, candidate))
   const format = formatOf(bundle, brick, substrateChains)
   const verdict = verdictOf(verified, checks)
+  const isUnsent = view.status.kind === 'running' && hasUnsentReports(view)
   const effects = !writesToNoChain(bundle) && <EffectsPanel view={view} run={run} />
   // A message that is failing has a button, or explains why the run waits.
   const leadsWithEffects = run.effects.some(({ status, tries }) => status === 'failed' || (status === 'pending' && tries > 0))
@@ -115,6 +116,7 @@ export function RunBody({ live, run, chains, substrateChains, verified, checks }
       <RunHeader run={run} view={view} chains={[...chains, ...substrateChains]} verified={verified} />
       <ResultLead
         run={run}
+        isUnsent={isUnsent}
         feedName={bundle?.settlements.length === 1 ? bundle.settlements[0]?.feed?.description : undefined}
         badge={
           hasCommittee && (
@@ -127,7 +129,7 @@ export function RunBody({ live, run, chains, substrateChains, verified, checks }
       />
       {isDetailed && <StreamBanners live={live} />}
       <EndNotice view={view} run={run} />
-      {isDetailed && <WaitNotice run={run} />}
+      {isDetailed && <WaitNotice run={run} isUnsent={isUnsent} />}
       {isDetailed && <MissingNotice run={run} />}
       <RunPayments run={run} />
       {leadsWithEffects && effects}

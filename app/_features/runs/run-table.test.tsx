@@ -33,6 +33,21 @@ it('has one column on a phone, with the deployment, state, reason and value', as
   expect(html).toMatch(/Run 1.*Feed.*Settled.*The heartbeat was due.*Value.*3,441\.31/)
 })
 
+it('says neither a written value on a phone nor a message’s recipient twice', async () => {
+  setIsPhone(true)
+  const runs = [
+    { ...run(1, '3441.31'), result: '3,441.31 written' },
+    { ...run(2, '1'), amount: undefined, result: 'Sent a message to example.com', reason: 'Sent to example.com.' },
+  ]
+  const table = await mountHook(() => RunTable({ runs }))
+  expect(renderToStaticMarkup(table.current).match(/3,441\.31|example\.com/g)).toEqual(['3,441.31', 'example.com'])
+})
+
+it('says that a written value is not final while its run is settling', () => {
+  const settling: RunSummary = { ...run(1, '5'), status: 'settling', result: '5 written', endedMs: null }
+  expect(renderToStaticMarkup(<RunTable runs={[settling]} />)).toMatch(/5 written.*Not final yet/)
+})
+
 it('folds consecutive runs that had nothing to write into the newest of each deployment, and no other run', () => {
   const skipped = (number: number, deployment: string, isIdle = true): RunSummary => ({
     ...run(number, '1'),

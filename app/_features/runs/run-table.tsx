@@ -8,13 +8,13 @@ import { Badge } from '@/app/_ui/display/badge'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { formatCount } from '@/app/_ui/format'
-import { formatNumbers } from '@/app/_ui/format-number'
+import { formatNumber, formatNumbers } from '@/app/_ui/format-number'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { useIsPhone } from '@/app/_ui/use-media-query'
 import { CANCELLABLE, type OwnerKey } from '@/engine/core'
 import { formatRunSeconds } from './figures'
 import { foldIdleRuns } from './fold-idle-runs'
-import { capitaliseReason } from './reason-text'
+import { capitaliseReason, repeatsResult } from './reason-text'
 import { labelOfSummary } from './status-labels'
 import { runTexts } from './texts'
 
@@ -68,7 +68,7 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
         <div className="flex items-center gap-2 text-2xs">
           <TimeAgo atMs={run.dueMs} className="figures mr-auto shrink-0 text-ink-3" />
           {run.usesDemoData && <DemoDataBadge />}
-          {amounts.has(run.id) && (
+          {amounts.has(run.id) && !leadsWithAmount(run) && (
             <span className="wrap-anywhere text-right">
               <span className="text-ink-3">{texts.value}</span> <span className="figures">{amountOf(run)}</span>
             </span>
@@ -161,19 +161,33 @@ const DeploymentLink = ({ run }: Row) => (
 
 const State = ({ run }: Row) => <Badge tone={labelOfSummary(run).tone}>{labelOfSummary(run).text}</Badge>
 
-const Reason = ({ run: { status, result, reason, titledReason = reason, sighting, retryOf, queued } }: Row) => (
-  <div className="wrap-anywhere">
-    {status !== 'skipped' && <span className="block font-medium">{result}</span>}
-    {sighting && <span className="block">{sighting.words}</span>}
-    {retryOf && <span className="block">{runTexts.retryOf(retryOf.number)}</span>}
-    {/* The reason of a settled retry only repeats the line above. */}
-    {!(retryOf && status === 'settled') && (
-      <span className="line-clamp-3 text-ink-2 max-sm:line-clamp-4" title={reason}>
-        {queued && reason === '' ? runTexts.queued : capitaliseReason(titledReason)}
-      </span>
-    )}
-  </div>
-)
+function Reason({ run }: Row) {
+  const { status, result, reason, sighting, retryOf } = run
+  const isRepeated = status === 'settled' && (Boolean(retryOf) || repeatsResult(reason, result))
+  return (
+    <div className="wrap-anywhere">
+      {status !== 'skipped' && <span className="block font-medium">{result}</span>}
+      {sighting && <span className="block">{sighting.words}</span>}
+      {retryOf && <span className="block">{runTexts.retryOf(retryOf.number)}</span>}
+      {!isRepeated && (
+        <span className="line-clamp-3 text-ink-2 max-sm:line-clamp-4" title={reason}>
+          {reasonTextOf(run)}
+        </span>
+      )}
+    </div>
+  )
+}
+
+function reasonTextOf({ status, result, reason, titledReason = reason, queued }: RunSummary): string {
+  if (reason !== '') return capitaliseReason(titledReason)
+  if (queued) return runTexts.queued
+  // A value counts as written once it is in a block, so the row says why the run is still settling.
+  return status === 'settling' && result !== undefined ? runTexts.settlement.waits : ''
+}
+
+/** Whether a row’s result starts with the run’s value, as “3,441.31 written” does. */
+const leadsWithAmount = ({ status, result = '', amount }: RunSummary): boolean =>
+  status !== 'skipped' && amount !== undefined && result.startsWith(`${formatNumber(amount)} written`)
 
 /** Returns each run’s value by the run’s id. The values of a deployment are formatted together, so that they line up. */
 function formatAmounts(runs: readonly RunSummary[]): ReadonlyMap<string, string | undefined> {

@@ -102,7 +102,7 @@ export const runTexts = {
     waiting: 'Not agreed yet',
     trigger: 'Trigger accepted',
     noValue: 'No value',
-    squares: (agree: number, q: number) => `${agree} agree, ${q} needed`,
+    squares: (agree: number, q: number) => `${agree} ${agree === 1 ? 'agrees' : 'agree'}, ${q} needed`,
     unverified: 'One worker’s value',
     answered: (count: number, q: number) => `${count} answered, ${q} needed`,
     open: (heard: number, q: number) => `${heard} responded, ${q} must agree`,
@@ -147,6 +147,7 @@ export const runTexts = {
     awaits: (tag: string) => `In a block, not ${tag} yet`,
     finalOf: (final: number, all: number) => `${final} of ${all} final`,
     waits: 'Not final yet.',
+    waitsToSend: 'Not sent yet.',
     chain: 'Chain',
     transaction: 'Transaction',
     block: 'Block',
@@ -180,7 +181,7 @@ export const runTexts = {
       times === 1
         ? 'A reorg removed the transaction once, and it was resent.'
         : `Reorgs removed the transaction ${times} times, and it was resent.`,
-    states: { signed: 'Signed and stored', broadcast: 'Waiting for a block', included: 'In a block', final: 'Final' },
+    states: { signed: 'Transaction signed', broadcast: 'Waiting for a block', included: 'In a block', final: 'Final' },
     awaitsUpload: 'Nothing is sent to a chain until the upload has succeeded.',
     uploadFailed: 'Nothing was sent to a chain, because the upload failed.',
     waitsForUpload: 'Waiting for the upload.',
@@ -232,6 +233,7 @@ export const runTexts = {
       `The run follows the rules of release ${releases.join(' and ')}. This version gives another result for the same input.`,
     took: (ms: number) => `Replayed from its evidence in ${ms}\u00a0ms`,
     more: (count: number) => `${count} more ${count === 1 ? 'check' : 'checks'} passed`,
+    nothingToCheck: { attestations: 'No report is signed', reports: 'No report to recompute' },
     notReached: {
       bundle: 'Bundle: not reached',
       owner: 'Owner’s signature: not reached',
@@ -255,7 +257,7 @@ export const runTexts = {
     agreed: (inliers: number, n: number) => `${inliers} of ${n}`,
     once: 'once',
   },
-  simulated: 'Enclave quotes and providers are simulated. Keys, signatures, agreement and the transaction are real.',
+  simulated: 'Enclave quotes and providers are simulated. Keys, signatures, agreement and transactions are real.',
   notStarted: 'Not started yet.',
   queued: 'It waits in the queue for the deployment’s earlier runs.',
   retryOf: (number: number | null) =>

@@ -3,13 +3,18 @@ import type { Run } from '@/app/_schemas'
 import { awaitsUpload } from './cards/held-reports'
 import { runTexts } from './texts'
 
+interface Props {
+  run: Pick<Run, 'status' | 'reason' | 'queued' | 'bundle' | 'effects' | 'retryingSinceMs'>
+  /** Whether the run has signed reports, but no transaction yet. */
+  isUnsent: boolean
+}
+
 /** What a run waits for: before it starts, such as its turn or its operators’ registration, or while it settles, such as funds, an RPC node or an upload. */
-export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'queued' | 'bundle' | 'effects' | 'retryingSinceMs'> }) {
+export function WaitNotice({ run, isUnsent }: Props) {
   const status = run.queued ? 'due' : run.status
   const reason = run.reason || (run.queued ? runTexts.queued : '')
   if ((status !== 'settling' && status !== 'due') || reason === '') return null
-  const { waits, waitsForUpload } = runTexts.settlement
-  const title = status === 'due' ? runTexts.notStarted : awaitsUpload(run) ? waitsForUpload : waits
+  const title = status === 'due' ? runTexts.notStarted : settlingTitleOf({ run, isUnsent })
   return (
     <section role="status" className="flex gap-3 rounded-3 border border-line bg-panel px-4 py-3">
       <Hourglass size={16} aria-hidden="true" className="mt-px shrink-0 text-warn" />
@@ -18,4 +23,10 @@ export function WaitNotice({ run }: { run: Pick<Run, 'status' | 'reason' | 'queu
       </p>
     </section>
   )
+}
+
+function settlingTitleOf({ run, isUnsent }: Props): string {
+  const { waits, waitsToSend, waitsForUpload } = runTexts.settlement
+  if (awaitsUpload(run)) return waitsForUpload
+  return isUnsent ? waitsToSend : waits
 }

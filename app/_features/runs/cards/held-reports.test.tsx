@@ -36,13 +36,19 @@ const failed = followedBy(
 test('a run that waits for its upload says so, and not that it writes nothing', () => {
   const html = render(waiting, retrying)
   for (const text of ['Waiting for the upload.', 'no transaction yet', 'until the upload has succeeded']) expect(html).toContain(text)
-  for (const text of ['Not final yet', 'does not write to a chain', 'Retrying a message']) expect(html).not.toContain(text)
+  for (const text of ['Not final yet', 'Not sent yet', 'does not write to a chain', 'Retrying a message']) expect(html).not.toContain(text)
 })
 
 test('an upload that does not come first is not given as the reason for a wait', () => {
   const html = render({ ...waiting, bundle: bundleOf(false) }, retrying)
   expect(html).toContain('Nothing has been sent to a chain yet.')
   expect(html).not.toContain('Waiting for the upload.')
+})
+
+test('a run that cannot reach its chain leads with its wait, and does not suggest that it has sent anything', () => {
+  const html = render({ ...waiting, bundle: bundleOf(false), effects: [] }, followedBy())
+  for (const text of ['>Waiting to write to the chain<', 'Not sent yet.']) expect(html).toContain(text)
+  expect(html).not.toContain('Not final yet')
 })
 
 test('a run that failed by its upload blames the upload', () => {

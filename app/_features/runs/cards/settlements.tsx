@@ -7,7 +7,7 @@ import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
 import { type Fact, KeyValue } from '@/app/_ui/display/key-value'
 import { MonoId } from '@/app/_ui/display/mono'
-import { formatClock, formatCount } from '@/app/_ui/format'
+import { formatClock, formatCount, shortenId } from '@/app/_ui/format'
 import { Fold } from '@/app/_ui/layout/fold'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { formatGwei, truncateDecimals, weiToDecimal } from '@/app/_ui/wei'
@@ -132,6 +132,7 @@ function Meter({ confirmations }: { confirmations: Confirmations | undefined }) 
 
 function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | undefined, chain: ChainInfo | undefined): Fact[] {
   const inclusion = 'inclusion' in settlement ? settlement.inclusion : undefined
+  const receiverName = inclusion?.delivered ? texts.receiver : texts.called
   const facts: (Fact | undefined)[] = [
     { id: 'tx', name: texts.transaction, value: <TransactionLink chainId={settlement.chain ?? ''} chain={chain} hash={settlement.hash} /> },
     { id: 'block', name: texts.block, value: inclusion ? formatCount(inclusion.block) : texts.pending, mono: true },
@@ -139,7 +140,7 @@ function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | unde
       ? undefined
       : {
           id: 'to',
-          name: row?.feeds ? texts.group : inclusion?.delivered === false ? texts.called : texts.receiver,
+          name: row?.feeds ? texts.group : receiverName,
           value: <MonoId id={settlement.receiver} head={6} tail={4} />,
         },
     row?.feeds && inclusion?.delivered ? feedsFact(row.feeds.length, inclusion.unwritten?.length ?? 0) : undefined,
@@ -152,7 +153,7 @@ function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | unde
     ...(row?.calls ?? []).map((call, index) => ({
       id: `call:${index}`,
       name: texts.listedCall(index + 1),
-      value: <span className="wrap-anywhere">{withTokenSymbol(call, run.payments ?? [])}</span>,
+      value: <Call call={call} payments={run.payments ?? []} />,
     })),
     !row?.feeds && writesSecondGenerationFeed(run, settlement.slot)
       ? { id: 'mark', name: texts.mark, value: texts.newerOnly }
@@ -186,6 +187,20 @@ function factsOf(settlement: SettlementView, run: Run, row: RunSettlement | unde
       : inclusion?.superseded && { id: 'superseded', name: texts.stored, value: <span className="text-warn">{texts.superseded}</span> },
   ]
   return facts.filter((fact) => fact !== undefined)
+}
+
+/** One of a report’s calls. In the picture’s narrow column, a recipient is shortened if the table of payments shows it in full. */
+function Call({ call, payments }: { call: string; payments: NonNullable<Run['payments']> }) {
+  const text = withTokenSymbol(call, payments)
+  const isListed = (address: string) => payments.some(({ recipient }) => recipient?.toLowerCase() === address.toLowerCase())
+  const short = text.replace(/0x[0-9a-f]{40}$/i, (address) => (isListed(address) ? shortenId(address, 6, 4) : address))
+  if (short === text) return <span className="wrap-anywhere">{text}</span>
+  return (
+    <span title={text} className="wrap-anywhere">
+      <span className="xl:hidden">{text}</span>
+      <span className="max-xl:hidden">{short}</span>
+    </span>
+  )
 }
 
 const feedsFact = (count: number, unwritten: number): Fact => ({

@@ -1,4 +1,5 @@
-import { Check, Minus, RotateCcw, Shield, ShieldAlert, ShieldCheck, TriangleAlert, X } from 'lucide-react'
+import { Check, Info, Minus, RotateCcw, Shield, ShieldAlert, ShieldCheck, TriangleAlert, X } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { cx } from '@/app/_ui/cx'
 import type { Tone } from '@/app/_ui/display/badge'
@@ -15,7 +16,7 @@ const texts = runTexts.verified
 /** The most important checks. The others are shown on request, or if one of them has failed. */
 const PRIMARY_CHECKS: readonly EvidenceLine['id'][] = ['bundle', 'owner', 'attestations', 'reports', 'unsigned']
 
-const CHECK_GRID = 'grid gap-x-8 sm:grid-cols-2 xl:grid-cols-4'
+const CHECK_GRID = 'grid grid-cols-1 gap-x-8 sm:grid-cols-2 xl:grid-cols-4'
 const NO_VERDICT = { Icon: Shield, colour: 'bg-hover text-ink-3' }
 const SEALS: Partial<Record<Tone, typeof NO_VERDICT>> = {
   ok: { Icon: ShieldCheck, colour: 'bg-ok-soft text-ok' },
@@ -93,10 +94,7 @@ function Body({ verified }: { verified: Verified }) {
           <Line key={line.id} line={line} />
         ))}
         {PRIMARY_CHECKS.filter((id) => !ok && id in NOT_REACHED && !first.some((line) => line.id === id)).map((id) => (
-          <li key={id} className="flex items-center gap-2 py-1 text-ink-3 text-xs">
-            <Minus size={14} aria-hidden="true" className="shrink-0" />
-            {NOT_REACHED[id]}
-          </li>
+          <IdleLine key={id}>{NOT_REACHED[id]}</IdleLine>
         ))}
       </ul>
       {ok &&
@@ -122,7 +120,33 @@ function Body({ verified }: { verified: Verified }) {
 
 const NOT_REACHED: Partial<Record<EvidenceLine['id'], string>> = texts.notReached
 
-function Line({ line: { title, detail, ok } }: { line: EvidenceLine }) {
+const NOTHING_TO_CHECK: Partial<Record<EvidenceLine['id'], string>> = texts.nothingToCheck
+
+/** A check that was not reached, or had nothing to check. */
+const IdleLine = ({ children }: { children: ReactNode }) => (
+  <li className="flex gap-2 py-1 text-ink-3 text-xs">
+    <Minus size={14} aria-hidden="true" className="mt-px shrink-0" />
+    {children}
+  </li>
+)
+
+/** What the evidence states without a signature. It gets no check mark, because nothing proves it. */
+const UnsignedLine = ({ title, detail }: Pick<EvidenceLine, 'title' | 'detail'>) => (
+  <li className="col-span-full flex gap-2 py-1 text-xs">
+    <Info size={14} aria-hidden="true" className="mt-px shrink-0 text-ink-3" />
+    <span className="min-w-0">
+      {title}
+      <span title={detail} className="block break-words text-2xs text-ink-3">
+        {detail.replace(/0x[0-9a-f]{64}/g, (hash) => shortenId(hash, 8, 6))}
+      </span>
+    </span>
+  </li>
+)
+
+function Line({ line: { id, title, detail, ok } }: { line: EvidenceLine }) {
+  const hadNothingToCheck = ok && id in NOTHING_TO_CHECK && /^none(,|$)/.test(detail)
+  if (hadNothingToCheck) return <IdleLine>{NOTHING_TO_CHECK[id]}</IdleLine>
+  if (ok && id === 'unsigned') return <UnsignedLine title={title} detail={detail} />
   const StatusIcon = ok ? Check : X
   const isId = /^\S+$/.test(detail)
   return (

@@ -25,7 +25,7 @@ export function Signers({ signers: { operators, limits } }: { signers: SignerSum
           </div>
         )
       })}
-      <div className="sm:col-span-2">
+      <div className="only:col-span-full sm:col-span-2">
         <dt className="mt-1 font-medium">{texts.limits}</dt>
         {limits.map((limit) => (
           <dd key={limit} className="mb-1 text-2xs text-ink-3">

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { Run, RunSource } from '@/app/_schemas'
 import { foldRun } from '@/engine/core'
 import { sampleAddress, sampleRuns } from '@/engine/protocol/record/sample-run.fixture'
+import type { EvidenceLine } from '../evidence/check-evidence'
 import type { RunChecks } from '../evidence/member-checks'
 import type { Verified } from '../evidence/use-verified'
 import { verdictOf } from '../evidence/verdict'
@@ -16,9 +17,9 @@ import { rangeOf } from './worker-rows'
 const run: Run = { ...cleared, clearedMs: null, result: '3,482.24 written' }
 const passed: RunChecks = { observations: {}, attestations: {}, valid: 12, invalid: 0 }
 const forged: RunChecks = { ...passed, observations: { [sampleAddress(0)]: { state: 'invalid', why: 'Forged.' } }, invalid: 1 }
-const replayed = (ok: boolean, warnings: string[] = []): Verified => ({
+const replayed = (ok: boolean, warnings: string[] = [], lines: EvidenceLine[] = []): Verified => ({
   state: 'done',
-  verdict: { ok, warnings, lines: [], tookMs: 1, bytes: 1 },
+  verdict: { ok, warnings, lines, tookMs: 1, bytes: 1 },
   again: () => {},
 })
 const source = (name: string, part: Partial<RunSource> = {}): RunSource => ({
@@ -123,6 +124,28 @@ test('a settled run whose transaction’s events are missing does not claim that
   const text = unfoldedText(render(run, events))
   expect(text).toContain('ChainUnknownThe events that say what this run wrote are missing.')
   expect(text).not.toMatch(/Nothing to write|Nothing has been sent/)
+})
+
+test('the proof gives no check mark to what is unsigned, or to a check of no reports', () => {
+  const lines: EvidenceLine[] = [
+    { id: 'bundle', title: 'The bundle matches', ok: true, detail: 'bafkrei' },
+    { id: 'attestations', title: 'A quorum signed', ok: true, detail: 'none' },
+    { id: 'reports', title: 'The reports match', ok: true, detail: 'none, as nothing was agreed' },
+    { id: 'unsigned', title: 'Not signed', ok: true, detail: `By transaction 0x${'ab'.repeat(32)}.` },
+  ]
+  expect(unfoldedText(render(run, sampleRuns.refused, replayed(true, [], lines), passed))).toContain(
+    'The bundle matches: validbafkreiNo report is signedNo report to recomputeNot signedBy transaction 0xababab…ababab.',
+  )
+})
+
+test('an agreed list has no deviations, and its request does not show the HTTP status as a value', () => {
+  const replace = (key: string, value: unknown) => {
+    if (key === 'values') return { median: { value: ['a', 'b'] } }
+    return key === 'offPercent' ? '0' : value
+  }
+  const events = JSON.parse(JSON.stringify(sampleRuns.settled, replace))
+  const text = unfoldedText(render({ ...run, sources: [source('example.com', { amount: '200' })] }, events))
+  expect(text).toMatch(/example.com ReadWorkers’ claims.*WorkerObservedFrankfurt2 items/)
 })
 
 test('the proof counts its further checks', () => {

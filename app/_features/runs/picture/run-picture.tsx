@@ -8,10 +8,11 @@ import { AgreementStep } from './agreement-step'
 import { ChainStep, EffectsStep } from './delivery-step'
 import { HiddenStep } from './hidden-step'
 import { Problems } from './problems'
-import { sourcesOf } from './source-rows'
+import { sourcesOf, withoutRequestAmounts } from './source-rows'
 import { SourcesStep } from './sources-step'
 import { pictureTexts } from './texts'
 import { TriggerStep } from './trigger-step'
+import { observesNonNumber } from './worker-rows'
 import { WorkersStep } from './workers-step'
 
 interface Props {
@@ -33,7 +34,8 @@ interface Props {
 export function RunPicture({ run, view, bundle, brick, format, onBrickChange, chains, substrateChains, checks, proof }: Props) {
   const isDetailed = hasDetails(run)
   const namedChains = [...chains, ...substrateChains]
-  const sources = sourcesOf(run.sources ?? [], bundle, brick)
+  const ownSources = sourcesOf(run.sources ?? [], bundle, brick)
+  const sources = observesNonNumber(view, brick, format) ? withoutRequestAmounts(ownSources) : ownSources
   const isOffChain = writesToNoChain(bundle)
   const isSent = (isOffChain ? run.effects : view.settlements).length > 0
   const origin =

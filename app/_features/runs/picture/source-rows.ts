@@ -11,6 +11,10 @@ export function stateOfSources(sources: readonly RunSource[]): Progress['state']
   return sources.some(hasProblem) ? 'failed' : 'waiting'
 }
 
+/** Leaves out the amounts of plain requests. If a request yields no number, its amount is only the response’s HTTP status. */
+export const withoutRequestAmounts = (sources: readonly RunSource[]): RunSource[] =>
+  sources.map((source) => (source.entry === undefined ? { ...source, amount: null } : source))
+
 /** Returns the sources from which an agree brick’s value comes, those with a problem first. Without such a brick, all are returned. */
 export function sourcesOf(sources: readonly RunSource[], bundle: BundleParts | undefined, brick: string | undefined): RunSource[] {
   const upstream = new Set([brick])

@@ -37,6 +37,12 @@ export function workerRowsOf({ members, committee }: RunView, brick: string | un
   })
 }
 
+/** Whether the members observed something other than a number for an agree brick, such as a list or a text. */
+export function observesNonNumber({ members }: RunView, brick: string | undefined, format: PortFormat): boolean {
+  const observed = members.map((member) => observedValues(member, brick) ?? {}).filter((ports) => Object.keys(ports).length > 0)
+  return observed.length > 0 && observed.every((ports) => firstNumber(ports, format) === undefined)
+}
+
 /** A reason or an error can be long, so the list of problems gives it instead. */
 function noteOf({ sight, operator }: MemberView, waitMs: number, hasAgreeBrick: boolean): string {
   if (sight.state === 'waiting') return texts.waiting

@@ -14,7 +14,7 @@ import { progressOf } from './progress'
 import { Placeholder, Step } from './step'
 import { type Strand, Strands } from './strands'
 import { pictureTexts } from './texts'
-import { rangeOf, type WorkerRow, workerRowsOf } from './worker-rows'
+import { observesNonNumber, rangeOf, type WorkerRow, workerRowsOf } from './worker-rows'
 
 const texts = pictureTexts.workers
 const heads = runTexts.committee
@@ -55,7 +55,9 @@ export function WorkersStep({ view, brick, format, limit, checks, hasOperators }
         <Strands side="right" rows={['idle']} className="w-18" />
       </Step>
     )
-  const hasPlot = rows.some(({ off }) => off !== undefined)
+  // Equal lists or texts have a deviation of zero, which says nothing.
+  const isNonNumber = observesNonNumber(view, brick, format)
+  const hasPlot = rows.some(({ off }) => off !== undefined && (!isNonNumber || Number(off) !== 0))
   const plot = hasPlot ? { range: rangeOf(rows, limit), limit } : undefined
   const height = rows.length > MAX_ROOMY_ROWS ? 'h-6' : 'h-8'
   const strandsOf = (strandOf: (row: WorkerRow) => Strand | undefined) => [undefined, ...rows.map(strandOf), ...(plot ? [undefined] : [])]

@@ -29,7 +29,7 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
           rows={rows}
           rowKey={({ position }) => String(position)}
           columns={[
-            { id: 'id', head: texts.id, className: 'wrap-anywhere min-w-18', cell: ({ id }) => id ?? '–' },
+            { id: 'id', head: texts.id, className: 'wrap-anywhere min-w-20', cell: ({ id }) => id ?? '–' },
             {
               id: 'to',
               head: texts.recipient,

@@ -3,6 +3,7 @@ import type { Run } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { LongReason } from '../long-reason'
+import { leadReasonOf } from './lead-reason'
 import { resultTexts } from './texts'
 
 const Table = lazyComponent(() => import('./payments-table').then(({ PaymentsTable }) => PaymentsTable), { rare: true })
@@ -13,14 +14,19 @@ const COLOURS: Partial<Record<Run['status'], string>> = { failed: 'text-bad', re
 
 interface LeadProps {
   run: Run
+  /** Whether the run has signed reports, but no transaction yet. */
+  isUnsent: boolean
   feedName: string | undefined
   /** Stands beside the result. */
   badge: ReactNode
 }
 
 /** What the run did, in one line. Only a settled run’s reason follows it here, because the others have a notice of their own. */
-export function ResultLead({ run: { result, status, reason }, feedName, badge }: LeadProps) {
+export function ResultLead({ run, isUnsent, feedName, badge }: LeadProps) {
+  const { status } = run
+  const result = run.result ?? (isUnsent ? resultTexts.unsent : undefined)
   if (result === undefined) return null
+  const reason = leadReasonOf(run)
   const showsReason = status === 'settled' && reason !== ''
   return (
     <section aria-label={resultTexts.label} className="py-1">

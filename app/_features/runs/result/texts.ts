@@ -1,6 +1,7 @@
 /** The texts of a run’s result. */
 export const resultTexts = {
   label: 'Result',
+  unsent: 'Waiting to write to the chain',
   feed: (name: string) => `Feed: ${name}`,
   payments: {
     caption: 'Payments',
