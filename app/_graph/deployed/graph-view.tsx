@@ -4,6 +4,7 @@ import { graphFile } from '@/app/_client/graph-file'
 import { saveFile } from '@/app/_client/save-file'
 import type { Drawing } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
+import { Fold } from '@/app/_ui/layout/fold'
 import { NamedGraph } from './named-graph'
 import { deployedGraphTexts as texts } from './texts'
 
@@ -19,14 +20,13 @@ export function DeployedGraphView({ deployed }: { deployed: Drawing }) {
     <>
       <NamedGraph graph={graph} description={deployed} label={texts.bricks(version)} />
       {notes.length > 0 && (
-        <details className="border-line border-t px-4 py-2 text-ink-2 text-xs">
-          <summary className="cursor-pointer font-medium">{texts.notes}</summary>
+        <Fold isStatic title={texts.notes} className="border-line border-t px-4 py-1 text-ink-2 text-xs open:pb-3">
           {notes.map(({ id, text }) => (
-            <p key={id} className="mt-2 whitespace-pre-wrap break-words">
+            <p key={id} className="whitespace-pre-wrap break-words">
               {text}
             </p>
           ))}
-        </details>
+        </Fold>
       )}
       <div className="flex items-center justify-between gap-3 border-line border-t px-4 py-2 text-ink-3 text-xs">
         <p>

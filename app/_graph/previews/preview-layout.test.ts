@@ -20,6 +20,16 @@ const named = (name: string): Graph => {
 }
 
 describe('the preview of a graph', () => {
+  it('ends every wire at its brick, however many run in parallel', () => {
+    const outline = outlineOf(templates[0] ?? emptyGraph('Empty'), catalogue)
+    const [wire] = outline.wires.filter(({ type }) => type !== 'signal')
+    if (!wire) throw new Error('The template has no wire that carries a value.')
+    const parallel = [...'abcdefgh'].map((port) => ({ ...wire, to: { ...wire.to, port } }))
+    const { bricks, wires } = layoutPreview({ ...outline, wires: parallel })
+    const top = bricks.find(({ id }) => id === wire.to.node)?.y ?? 0
+    expect(wires.filter(({ to }) => to.y > top && to.y < top + PREVIEW_BRICK.height)).toHaveLength(8)
+  })
+
   it('draws every template without overlap, inside its box', () => {
     for (const graph of templates) {
       const { bricks, width, height } = layoutPreview(outlineOf(graph, catalogue))

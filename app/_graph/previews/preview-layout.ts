@@ -6,6 +6,7 @@ import { outlinePath, zoneOutlinesOf } from '../zones'
 const BRICK = { width: 32, height: 17 }
 const PITCH = { x: 46, y: 34 }
 const ZONE_PADDING = 8
+const WIRE_GAP = 5
 const ZONES: readonly Zone[] = ['worker', 'agreed', 'chain']
 
 /** From this many bricks on, a preview shows only how many each zone has, because wires and rows would be too small to see. */
@@ -64,8 +65,10 @@ export function layoutPreview({ bricks, wires }: Outline, { crowd = SIMPLIFIED_P
       const end = positions.get(to.node)
       if (!start || !end) return []
       const parallelWires = wires.filter((wire) => wire.from.node === from.node && wire.to.node === to.node)
-      const offsetY =
-        (parallelWires.findIndex((wire) => wire.from.port === from.port && wire.to.port === to.port) - (parallelWires.length - 1) / 2) * 5
+      const index = parallelWires.findIndex((wire) => wire.from.port === from.port && wire.to.port === to.port)
+      // Many wires move closer together, so that all of them end at the brick’s side.
+      const gap = Math.min(WIRE_GAP, BRICK.height / (parallelWires.length + 1))
+      const offsetY = (index - (parallelWires.length - 1) / 2) * gap
       const isVertical = type === 'signal' && end.y >= start.y + BRICK.height
       return [
         {
