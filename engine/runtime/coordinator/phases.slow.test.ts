@@ -98,7 +98,7 @@ describe('a run that has not started', () => {
     const gaps = [{ fromMs: clock.nowMs() - 1_000, toMs: clock.nowMs(), terms: {} }]
     // The search cannot end while an RPC node is behind.
     await driveRun({ ...deps, gaps, findBehind: async () => ['node'] }, { ...run, note: 'It is late.' })
-    const reason = 'It is late. The run waits until the chain has been searched for the calls since the restored backup.'
+    const reason = 'It is late. The run waits until the chain has been searched for calls that this installation has no record of.'
     expect(await store.run(run.id)).toMatchObject({ status: 'due', waitsFor: 'precondition', reason, prepared: null })
     // One attempt waits for the search only briefly.
     const restored = { ...deps, gaps }

@@ -34,7 +34,10 @@ async function setUp({ graph = rowGraph(dedupe, pay), isUp = true, isRestored = 
   return { deps, loaded: { ...version, run: stored } }
 }
 
-const [OWNER, SEARCH] = ['the owner resumes the deployment’s calls', 'the chain has been searched for the calls since the restored backup']
+const [OWNER, SEARCH] = [
+  'the owner resumes the deployment’s calls',
+  'the chain has been searched for calls that this installation has no record of',
+]
 const searching = { isUp: false, isRestored: true }
 const event = { kind: 'event', input: { kind: 'block', block: { number: 1, hash: RUN, timeMs: 500 } } }
 const scheduledAt = (createdMs) => ({ kind: 'schedule', createdMs })

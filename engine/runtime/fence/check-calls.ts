@@ -18,7 +18,7 @@ import { type CallFacts, type CallHold, judgeCall } from './judge-call'
 import { type Fence, invalidateFence, letsCopiedIdsPass, readFence } from './read-fence'
 import { awaitRefresh, refreshScan, searchToHead } from './scan-loop'
 
-/** After a restore, a run waits this long for the search, before it gives up its place and tries again later. */
+/** After a restore or a lost state, a run waits this long for the search, before it gives up its place and tries again later. */
 const SEARCH_WAIT_MS = 5_000
 /** A search that has outlasted the run’s observation gets this much longer. */
 const REFRESH_WAIT_MS = 500
@@ -44,7 +44,7 @@ export async function findFenceWait(deps: RuntimeDeps, loaded: LoadedRun): Promi
   await awaitRefresh(deps, fence.cursors, SEARCH_WAIT_MS)
   fence = await readFence(deps, version)
   if (fence.state === 'searching' && (isQueued || clock.nowMs() < run.createdMs + terms.validityMs))
-    return 'the chain has been searched for the calls since the restored backup'
+    return 'the chain has been searched for calls that this installation has no record of'
   if (letsCopiedIdsPass(fence) && guarded.every(({ node }) => hasCopiedIds(version.bundle.content, catalogue, node))) return undefined
   const isHeld = fence.state === 'up' && isQueued && !(await mayHaveRunBefore(deps, loaded, fence))
   return isHeld ? 'the owner resumes the deployment’s calls' : undefined

@@ -79,7 +79,7 @@ function canComeAgain({ status, updatedMs }: UnknownCall, { origin, repeatedBy, 
 }
 
 function held({ call, fence }: CallFacts, twin: UnknownCall | undefined): CallHold {
-  const cause = fence.state === 'up' ? 'the deployment’s calls are on hold' : 'the calls since the restored backup were not known yet'
+  const cause = fence.state === 'up' ? 'the deployment’s calls are on hold' : 'the chain had not been searched for earlier calls yet'
   return {
     code: 'calls_held',
     message: `The call “${call.summary}” was not made, because ${cause}.${twin ? ` The same call was sent ${describeTimeOfCall(twin)}.` : ''}`,

@@ -8,7 +8,7 @@ import { type Cursor, openCursors, unsearchedGapOf } from './scan-cursor'
 /** A fence that is down is cached for this long, so that a burst of runs costs one query. */
 const CACHE_MS = 1_000
 
-/** `searching`: the calls since a restored backup are not known yet. `up`: calls wait for their owner. */
+/** `searching`: the calls that a restore or a recovery has lost are not known yet. `up`: calls wait for their owner. */
 export interface Fence extends FenceSummary {
   state: 'down' | 'searching' | 'up'
   /** Whether every chain has been searched since the last restore. */
