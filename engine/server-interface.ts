@@ -152,6 +152,8 @@ export interface Engine
   getEvidence(id: Hex): Promise<Evidence>
   /** Says whether the retry of a deployment’s report would sign its stored values, read its source again, or be refused. */
   chooseRetry(id: Hex, report: ReportRef): Promise<RetryChoice>
+  /** Says the same for each of several reports, which share one search for equal calls. */
+  chooseRetries(id: Hex, reports: readonly ReportRef[]): Promise<RetryChoice[]>
   /** Decodes a deployment’s signed report. It executes the workflow’s tail. */
   readStoredCalls(id: Hex, report: ReportRef): Promise<StoredCalls>
   /** Finds the calls from Safes of a run that has an agreement. It executes the workflow’s tail. */

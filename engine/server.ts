@@ -50,7 +50,7 @@ import { cancelRun } from './runtime/use-cases/cancel'
 import { hasStateToCarry, newestStateVersion } from './runtime/use-cases/checks/check-contracts'
 import { loadUpgradeBase } from './runtime/use-cases/checks/check-key-change'
 import { checkPrivateHosts } from './runtime/use-cases/checks/check-reach'
-import { chooseRetryOf } from './runtime/use-cases/checks/choose-retry'
+import { chooseRetriesOf, chooseRetryOf } from './runtime/use-cases/checks/choose-retry'
 import { readNodeLoads } from './runtime/use-cases/checks/node-load'
 import { deliverWebhook } from './runtime/use-cases/deliver-webhook'
 import { deploy } from './runtime/use-cases/deploy'
@@ -211,6 +211,7 @@ export function openEngine(settings: EngineSettings, { clock = systemClock, run,
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, runEventListener, options),
     chooseRetry: (id, report) => chooseRetryOf(cases, id, report),
+    chooseRetries: (id, reports) => chooseRetriesOf(cases, id, reports),
     readStoredCalls: (id, report) => readStoredCalls(cases, id, report),
     replaySignedCalls: (id) => replaySignedCalls(cases, id),
     getEvidence: (id) => buildEvidence(cases, id),

@@ -130,15 +130,15 @@ export async function listOpenItems({ params: { id }, query }: Call<'listOpenIte
   const shortfalls = await findShortfalls(id, page, request)
   const mayRepeat = shortfalls.some(Boolean) && (await wouldRunRepeatWork(id))
   const names = await Promise.all(page.map(({ run }) => findBrickNames(db, id, run.version)))
-  const retries = await Promise.all(page.map((item, at) => retryFieldsOf(id, { ...item, remedy: shortfalls[at]?.remedy ?? item.remedy })))
-  const items = page.map(({ chain, receiver, ...item }, at) => ({
+  const advised = page.map((item, at) => ({ ...item, remedy: shortfalls[at]?.remedy ?? item.remedy }))
+  const retries = await retryFieldsOf(id, advised)
+  const items = advised.map(({ chain, receiver, ...item }, at) => ({
     ...item,
     reason: withBrickTitles(item.reason, versions.find(({ runs }) => runs.includes(item.runId))?.steps ?? [], catalogue, names[at]),
     ...(item.key === FENCE_KEY && { holdsCalls: true }),
     ...calls.get(`${item.runId}/${item.slot}`),
     target: chain === null || receiver === null ? null : { chain, receiver },
     paydayMs: paydayOfItem(item.key),
-    remedy: shortfalls[at]?.remedy ?? item.remedy,
     shortfall: shortfalls[at]?.shortfall && { ...shortfalls[at].shortfall, mayRepeatWork: mayRepeat },
     ...retries[at],
   }))

@@ -13,10 +13,15 @@ const READ_AGAIN = 'A retry reads the source again and pays what it shows then, 
 type StoredItem = { runId: string; slot: number; canRetry: boolean; remedy: string }
 type RetryFields = Partial<Pick<OpenItem, 'canRetry' | 'readsAgain' | 'needsDeclaration' | 'remedy'>>
 
-/** Returns the fields of an open item that change if its report is not simply signed again. */
-export async function retryFieldsOf(deployment: Hex, { runId, slot, canRetry, remedy }: StoredItem): Promise<RetryFields> {
-  if (!canRetry || slot < 0) return {}
-  return fieldsOfChoice(await installation().chooseRetry(deployment, { run: hex32.parse(runId), slot }), remedy)
+/** Returns, for each open item, the fields that change if its report is not simply signed again. */
+export async function retryFieldsOf(deployment: Hex, items: readonly StoredItem[]): Promise<RetryFields[]> {
+  const retriable = items.filter(({ canRetry, slot }) => canRetry && slot >= 0)
+  const reports = retriable.map(({ runId, slot }) => ({ run: hex32.parse(runId), slot }))
+  const choices = reports.length > 0 ? await installation().chooseRetries(deployment, reports) : []
+  return items.map((item) => {
+    const choice = choices[retriable.indexOf(item)]
+    return choice ? fieldsOfChoice(choice, item.remedy) : {}
+  })
 }
 
 /** Returns the fields of an open item that say what its retry does. `remedy` is the item’s stored advice. */

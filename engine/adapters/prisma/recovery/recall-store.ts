@@ -32,15 +32,15 @@ export interface RecallStore {
   /** Returns the calls whose check is due, the longest due first. */
   dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
   /**
-   * Returns the calls whose payload ends with these hex digits, and that are delivered or on their way: those of this database’s
+   * Returns the calls whose payload ends with one of these hex strings, and that are delivered or on their way: those of this database’s
    * transactions, those of its unfinished retries, and the recovered ones that have no item.
    */
-  madeCallsEndingWith(deployment: Hex, digits: string): Promise<MadeCall[]>
+  madeCallsEndingWith(deployment: Hex, endings: readonly string[]): Promise<MadeCall[]>
   /**
-   * Returns the runs whose calls may be made without a stored transaction, the closest to `aroundMs` first. They are being sent,
-   * or someone else has delivered one of their calls.
+   * Returns the runs whose calls may be made without a stored transaction: for each of `timesMs`, the `limit` closest to it.
+   * They are being sent, or someone else has delivered one of their calls.
    */
-  runsWithUnstoredCalls(deployment: Hex, aroundMs: number, limit: number): Promise<Hex[]>
+  runsWithUnstoredCalls(deployment: Hex, timesMs: readonly number[], limit: number): Promise<Hex[]>
   /** Creates `run` unless it exists, and opens its item. An item that its owner has closed stays closed. */
   openRecoveredItem(run: NewRun, item: NewOpenItem): Promise<void>
   /** Removes an item if it is open, so that it can be opened again after a reorg. */
@@ -93,23 +93,29 @@ export const createRecallStore = (db: Database): RecallStore => ({
     const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }
     return (await db.recoveredCall.findMany({ where, orderBy: { checkMs: 'asc' }, take })).map(parseCall)
   },
-  async madeCallsEndingWith(id, digits) {
+  async madeCallsEndingWith(id, endings) {
+    const patterns = endings.map((digits) => `%${digits.toLowerCase()}`)
     const own = await db.$queryRaw`select s.run_id as "runId", s.chain, s.receiver, s.payload, s.created_ms::float8 as "timeMs"
         from run r join settlement s on s.run_id = r.id
-        where r.deployment_id = ${id} and s.payload ilike ${`%${digits}`} and s.status not in ('reverted', 'abandoned') and s.delivered is not false
+        where r.deployment_id = ${id} and lower(s.payload) like any(${patterns}::text[])
+          and s.status not in ('reverted', 'abandoned') and s.delivered is not false
       union all
       select id, input->>'chain', input #>> '{report,receiver}', input->>'payload', due_ms::float8
-        from run where deployment_id = ${id} and ended_ms is null and kind = 'call_retry' and input->>'payload' ilike ${`%${digits}`}`
+        from run where deployment_id = ${id} and ended_ms is null and kind = 'call_retry'
+          and lower(input->>'payload') like any(${patterns}::text[])`
     // Postgres cannot parse every recovered call, because its message may contain a NUL character.
-    const recovered = await db.$queryRaw`select call from recovered_call c where deployment_id = ${id} and call ilike ${`%${digits}"%`}
+    const recovered =
+      await db.$queryRaw`select call from recovered_call c where deployment_id = ${id} and call ~* ${`(${endings.join('|')})"`}
       and not exists (select from open_item where run_id = c.run_id and slot = c.slot)`
     return [...z.array(madeCallSchema).parse(own), ...callRowsSchema.parse(recovered).map(parseCall).map(madeCallOf)]
   },
-  async runsWithUnstoredCalls(id, aroundMs, limit) {
-    const rows = await db.$queryRaw`select id from run r where deployment_id = ${id} and prepared is not null
-        and (status = 'settling' or exists (select from event where run_id = r.id and type = 'settlement.skipped'
-          and data->'isRelayed' is not null and data->'feedReport' is null))
-      order by abs(due_ms - ${aroundMs}::bigint) limit ${limit}`
+  async runsWithUnstoredCalls(id, timesMs, limit) {
+    const rows = await db.$queryRaw`with unstored as materialized (
+        select id, due_ms from run r where deployment_id = ${id} and prepared is not null
+          and (status = 'settling' or exists (select from event where run_id = r.id and type = 'settlement.skipped'
+            and data->'isRelayed' is not null and data->'feedReport' is null)))
+      select distinct closest.id from unnest(${timesMs}::bigint[]) time_ms,
+        lateral (select id from unstored order by abs(due_ms - time_ms), id limit ${limit}) closest`
     return idsSchema.parse(rows).map((run) => run.id)
   },
   async openRecoveredItem(run, item) {

@@ -1,5 +1,5 @@
 import { encodeFunctionData, parseAbi, zeroHash } from 'viem'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { encodeSafePayload } from '../../../../bricks/kit/safe/payload'
 import { SAFE_CALLS_ADDRESS } from '../../../contracts/addresses.gen'
 import { triggerItem } from '../../../protocol/record/lost-work'
@@ -7,7 +7,7 @@ import { workOf } from '../../../protocol/settle/payload/work'
 import { pay, rowGraph } from '../../coordinator/queue.fixture'
 import { addressOf, idOf } from '../../testing/stand-ins.fixture'
 import { ANCHOR, CHAIN, openStoredDeployments, RECEIVER } from '../../testing/stored-deployments.fixture'
-import { findEqualCallMs } from './find-equal-call'
+import { findEqualCalls } from './find-equal-call'
 
 const { store, query, deploy, depsAt, addRun, addSettlement, addUnknownCalls } = await openStoredDeployments()
 const [DUE_MS, EQUAL_MS] = [1_000, 700]
@@ -25,7 +25,12 @@ async function setUp(own = PLAIN) {
   const call = keptCallOf(await addRun(id, 'skipped', 0), own, DUE_MS)
   await store.saveRecoveredCall({ call, isCounted: false }, null)
   return {
-    find: () => findEqualCallMs(depsAt({ nowMs: 0 }), call),
+    find: async () => (await findEqualCalls(depsAt({ nowMs: 0 }), id, [call])).get(call),
+    async findEach(payloads) {
+      const calls = payloads.map((payload, at) => keptCallOf(idOf(at), { receiver: RECEIVER, payload }, DUE_MS + at))
+      const timesMs = await findEqualCalls(depsAt({ nowMs: 0 }), id, calls)
+      return calls.map((one) => timesMs.get(one))
+    },
     async sent({ receiver, payload, timeMs = EQUAL_MS, ...result }) {
       const run = await addRun(id, 'settled', 0)
       await addSettlement(id, run, result)
@@ -70,6 +75,17 @@ test('of several equal calls, the closest in time is named', async () => {
   const { sent, find } = await setUp()
   for (const timeMs of [1, DUE_MS + 5, 9_000]) await sent({ ...PLAIN, timeMs })
   expect(await find()).toBe(DUE_MS + 5)
+})
+
+test('a page of calls shares one search, and each gets the time of its own equal call', async () => {
+  const { sent, recovered, retried, findEach } = await setUp()
+  await sent({ ...PLAIN, payload: '0xAA', timeMs: 1 })
+  await recovered({ ...PLAIN, payload: '0xbb' })
+  await retried({ ...PLAIN, payload: '0xcc' })
+  const searches = [vi.spyOn(store, 'madeCallsEndingWith'), vi.spyOn(store, 'runsWithUnstoredCalls')]
+  onTestFinished(() => void vi.restoreAllMocks())
+  expect(await findEach(['0xdd', '0xcc', '0xbb', '0xaa'])).toEqual([undefined, EQUAL_MS, EQUAL_MS, 1])
+  expect(searches.map(({ mock }) => mock.calls.length)).toEqual([1, 1])
 })
 
 const abi = parseAbi(['function onReport(bytes metadata, bytes report)'])

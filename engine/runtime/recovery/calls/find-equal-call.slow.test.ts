@@ -11,7 +11,7 @@ import { createOwner } from '../../testing/installation.fixture'
 import { placeReceiver } from '../../testing/receivers.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
 import { openHome, type TestBackup, type TestHome } from '../../use-cases/recovery/installations.fixture'
-import { findEqualCallMs } from './find-equal-call'
+import { findEqualCalls } from './find-equal-call'
 import { reconcileCalls } from './recall-loop'
 
 const operators = testOperators('North', 'East', 'South', 'West')
@@ -67,7 +67,8 @@ test.each(['restored', 'original'])(
     await restored.finish()
     const [{ content }] = await base.nodeJournal.kept(queue.id, operators[0].address, 'call', 1)
     expect(content.report.run).toBe(repeat)
-    expect(await findEqualCallMs(second.deps, content), 'the database’s own run shows the equal call').toBeGreaterThan(older.atMs - 1)
+    const equalTimesMs = await findEqualCalls(second.deps, queue.id, [content])
+    expect(equalTimesMs.get(content), 'the database’s own run shows the equal call').toBeGreaterThan(older.atMs - 1)
     await base.pass(200_000)
     await base.installation.node.finalize()
     await poll(second)

@@ -15,28 +15,41 @@ type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
 
 /** Payloads with the same work end with the same word, because a run’s id and time come before the work. */
 const WORD_DIGITS = 64
-/** A run without a transaction of its own must be evaluated to show its calls, so only this many are, those closest in time first. */
+/** A run without a transaction of its own must be evaluated to show its calls, so only this many are: those closest in time to a call. */
 const MAX_EVALUATED_RUNS = 100
 
 /**
- * Returns the time of a call that equals a recovered one, and that another run has made or is making. Of several, it is the closest in time.
- * Returns undefined if there is none, or if the chain checks the call’s ids.
+ * Returns, for each of a deployment’s recovered calls, the time of an equal call that another run has made or is making. Of several, it is
+ * the closest in time. A call has no entry if there is none, or if the chain checks its ids. The search reads all of the deployment’s
+ * stored calls, so a page of open items shares one.
  */
-export async function findEqualCallMs(deps: Deps, { chain, payload, report, run: { dueMs } }: KeptCall): Promise<number | undefined> {
-  const { store } = deps
-  const { deployment, receiver } = report
-  if (isKeyed(batchOf({ receiver, payload }))) return undefined
-  const work = workOf({ chain, receiver, payload })
-  const [unknown, stored, runs] = await Promise.all([
-    store.findUnknownCalls(deployment, [], work),
-    store.madeCallsEndingWith(deployment, payload.slice(-WORD_DIGITS)),
-    store.runsWithUnstoredCalls(deployment, dueMs, MAX_EVALUATED_RUNS),
+export async function findEqualCalls(deps: Deps, deployment: Hex, calls: readonly KeptCall[]): Promise<Map<KeptCall, number>> {
+  const timesMs = new Map<KeptCall, number>()
+  const unkeyed = calls.filter(({ payload, report: { receiver } }) => !isKeyed(batchOf({ receiver, payload })))
+  if (unkeyed.length === 0) return timesMs
+  const candidates = (await listCandidates(deps, deployment, unkeyed)).map((call) => ({ ...call, work: workOf(call) }))
+  for (const call of unkeyed) {
+    const { chain, payload, report, run } = call
+    const work = workOf({ chain, receiver: report.receiver, payload })
+    const unknown = await deps.store.findUnknownCalls(deployment, [], work)
+    const equal = [...unknown.filter(({ delivered }) => delivered), ...candidates.filter((one) => one.work === work)]
+    const times = equal.flatMap(({ runId, timeMs }) => (runId === report.run ? [] : timeMs))
+    const [closestMs] = times.sort((a, b) => Math.abs(a - run.dueMs) - Math.abs(b - run.dueMs))
+    if (closestMs !== undefined) timesMs.set(call, closestMs)
+  }
+  return timesMs
+}
+
+/** Returns the calls of this database’s runs, and the other recovered ones, that may equal one of `calls`. */
+async function listCandidates(deps: Deps, deployment: Hex, calls: readonly KeptCall[]): Promise<MadeCall[]> {
+  const endings = new Set(calls.map(({ payload }) => payload.slice(-WORD_DIGITS)))
+  const dueTimesMs = calls.map(({ run }) => run.dueMs)
+  const [candidates, runs] = await Promise.all([
+    deps.store.madeCallsEndingWith(deployment, [...endings]),
+    deps.store.runsWithUnstoredCalls(deployment, dueTimesMs, MAX_EVALUATED_RUNS),
   ])
-  const evaluated: MadeCall[] = []
-  for (const run of runs) evaluated.push(...(await evaluateCalls(deps, run)))
-  const equal = [...unknown.filter(({ delivered }) => delivered), ...[...stored, ...evaluated].filter((call) => workOf(call) === work)]
-  const times = equal.flatMap(({ runId, timeMs }) => (runId === report.run ? [] : timeMs))
-  return times.sort((a, b) => Math.abs(a - dueMs) - Math.abs(b - dueMs))[0]
+  for (const run of runs) candidates.push(...(await evaluateCalls(deps, run)))
+  return candidates
 }
 
 async function evaluateCalls(deps: Deps, runId: Hex): Promise<MadeCall[]> {

@@ -12,7 +12,7 @@ import { triggerOf } from '../../../protocol/schedule/due'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { isListOfEveryRun, polledPaymentOf } from '../../../workflow/compile/polled-payment'
-import { findEqualCallMs } from '../../recovery/calls/find-equal-call'
+import { findEqualCalls } from '../../recovery/calls/find-equal-call'
 import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -41,13 +41,27 @@ type Deployment = Pick<DeploymentRecord, 'id' | 'version'>
 
 /** Returns what a retry of one of a deployment’s reports would do now. */
 export async function chooseRetry(deps: Deps, deployment: Deployment, report: ReportRef): Promise<RetryChoice> {
-  const choice = await chooseBySource(deps, deployment, report)
-  if (choice.kind !== 'sign_stored') return choice
-  const call = (await deps.store.recoveredCall(report))?.call
-  const equalMs = call?.report.deployment === deployment.id ? await findEqualCallMs(deps, call) : undefined
-  if (equalMs === undefined) return choice
-  const reason = `Another run has made or is making an equal call, from ${formatTime(equalMs)}.`
-  return { ...choice, warning: { reason, remedy: EQUAL_CALL_REMEDY } }
+  const [choice] = await chooseRetries(deps, deployment, [report])
+  if (!choice) throw new Error('A report has no choice of retry.')
+  return choice
+}
+
+async function chooseRetries(deps: Deps, deployment: Deployment, reports: readonly ReportRef[]): Promise<RetryChoice[]> {
+  const chosen = await Promise.all(
+    reports.map(async (report) => {
+      const choice = await chooseBySource(deps, deployment, report)
+      const recovered = choice.kind === 'sign_stored' ? await deps.store.recoveredCall(report) : null
+      return { choice, call: recovered?.call.report.deployment === deployment.id ? recovered.call : undefined }
+    }),
+  )
+  const calls = chosen.flatMap(({ call }) => call ?? [])
+  const equalTimesMs = await findEqualCalls(deps, deployment.id, calls)
+  return chosen.map(({ choice, call }) => {
+    const equalMs = call && equalTimesMs.get(call)
+    if (equalMs === undefined) return choice
+    const reason = `Another run has made or is making an equal call, from ${formatTime(equalMs)}.`
+    return { ...SIGN_STORED, warning: { reason, remedy: EQUAL_CALL_REMEDY } }
+  })
 }
 
 async function chooseBySource(deps: Deps, { id, version }: Deployment, report: ReportRef): Promise<RetryChoice> {
@@ -70,10 +84,17 @@ async function chooseBySource(deps: Deps, { id, version }: Deployment, report: R
 }
 
 /** Like {@link chooseRetry}, for a deployment’s id. @throws {Fault} `deployment_unknown`. */
-export async function chooseRetryOf(deps: Deps, id: Hex, report: ReportRef): Promise<RetryChoice> {
-  const deployment = await deps.store.deployment(id)
+export const chooseRetryOf = async (deps: Deps, id: Hex, report: ReportRef): Promise<RetryChoice> =>
+  chooseRetry(deps, await requireDeployment(deps, id), report)
+
+/** Like {@link chooseRetryOf}, for each of several reports. @throws {Fault} `deployment_unknown`. */
+export const chooseRetriesOf = async (deps: Deps, id: Hex, reports: readonly ReportRef[]): Promise<RetryChoice[]> =>
+  chooseRetries(deps, await requireDeployment(deps, id), reports)
+
+async function requireDeployment({ store }: Deps, id: Hex): Promise<Deployment> {
+  const deployment = await store.deployment(id)
   if (!deployment) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
-  return chooseRetry(deps, deployment, report)
+  return deployment
 }
 
 /** Follows a report back through its retries, as far as their runs are stored. */
