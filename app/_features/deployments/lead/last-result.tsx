@@ -2,7 +2,7 @@
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
-import { capitaliseReason } from '@/app/_features/runs/reason-text'
+import { capitaliseReason, repeatsResult } from '@/app/_features/runs/reason-text'
 import { describeAllowances } from '@/app/_format/results/allowances'
 import type { Deployment, RunSummary } from '@/app/_schemas'
 import { TextLink } from '@/app/_ui/controls/text-link'
@@ -39,12 +39,6 @@ export function LastResult({ deployment }: { deployment: Deployment }) {
   )
 }
 
-/** Whether a run’s reason only names the host of a message, which its result already does. */
-function repeatsResult({ reason, result = '' }: RunSummary): boolean {
-  const host = /^Sent to (\S+)\.$/.exec(reason)?.[1]
-  return host !== undefined && result.includes(host)
-}
-
 /** What `run` delivered and when, or what the deployment waits for, beside the calls that it makes. */
 export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment; run: RunSummary | undefined; nowMs?: number }) {
   const calls = [...deployment.targets, ...deployment.substrateTargets]
@@ -66,7 +60,9 @@ export function Result({ deployment, run, nowMs = 0 }: { deployment: Deployment;
               </Mono>
             </p>
           )}
-          {!repeatsResult(run) && <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>}
+          {!repeatsResult(run.reason, run.result) && (
+            <p className="wrap-anywhere text-ink-2">{capitaliseReason(run.titledReason ?? run.reason)}</p>
+          )}
           <TextLink href={`/runs/${run.id}`} className="w-fit">
             {texts.run(formatCount(run.number))}
           </TextLink>
