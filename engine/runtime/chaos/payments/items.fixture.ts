@@ -10,6 +10,7 @@ import type { World } from './world.fixture'
 
 const BLOCK_RANGE = /blocks (?:(\d+)|up) to (\d+)/
 const ISO_TIME = /\d{4}-[\d-]+T[\d:.]+Z/
+const FAILED_TIMES = /were accepted at (.+) had already failed/
 
 export interface Item extends ListedItem {
   /** `lost` stands for all requests or events of a period, and `repeat` for a call that equals one which the chain shows. */
@@ -17,6 +18,8 @@ export interface Item extends ListedItem {
   orders: Order[]
   /** The orders that it names as unpaid. */
   named: Order[]
+  /** The orders whose messages it names as failed before a loss. The owner must have them sent as new messages. */
+  failed?: Order[]
   /** Whether the chain has another call under its run’s id, so that a retry must declare it unpaid. */
   needsDeclaration?: boolean
 }
@@ -43,7 +46,9 @@ export async function listItems(world: World, { engine, memory }: Copy, job: Job
       const isLost = (order: Order) =>
         order.accepted.some((one) => one.atMs >= sinceMs && !memory.has(one)) ||
         (item.reason.includes('Calls that failed') && mentions(foreign, order))
-      return { ...item, kind: 'lost', orders: job.orders.filter(isLost) }
+      const [, failedTimes = ''] = FAILED_TIMES.exec(item.reason) ?? []
+      const hasFailed = ({ accepted }: Order) => accepted.some(({ atMs }) => failedTimes.includes(new Date(atMs).toISOString()))
+      return { ...item, kind: 'lost', orders: job.orders.filter(isLost), failed: job.orders.filter(hasFailed) }
     }
     if (hasCode('blocks_left_out')) {
       const [, first = 0, last = 0] = BLOCK_RANGE.exec(item.reason) ?? []

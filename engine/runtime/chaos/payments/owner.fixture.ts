@@ -67,6 +67,8 @@ async function attend(world: World, copy: Copy, job: Job, move: OwnerMove) {
     if (item.kind === 'repeat' && (await isPaid(item))) await dismiss(item, 'repeated calls that are not sent')
     if (item.kind === 'lost' && job.workflow.work === 'message') {
       for (const order of item.orders) await sendMessage(world, copy, job, order)
+      // The new message that replaces a failed one has an id of its own, and so is another order.
+      for (const order of item.failed ?? []) order.isWithdrawn ||= !item.orders.includes(order)
       await dismiss(item, 'senders who repeat after a restore')
     }
   }

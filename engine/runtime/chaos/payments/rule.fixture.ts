@@ -86,7 +86,7 @@ export async function checkLedger(world: World, copy: Copy, job: Job, untilMs: n
     if (times > 1) faults.add(`Order ${id} was paid ${times} times.`)
     if (announcements.size > 1) faults.add(`Order ${id} was announced as ${announcements.size} different payments.`)
     if (owedMs > untilMs) continue
-    const isOpen = items.some((item) => item.orders.includes(order))
+    const isOpen = items.some((item) => item.orders.includes(order) || item.failed?.includes(order))
     if (times === 0 && !isOpen && !isWithdrawn) faults.add(`Order ${id} is neither paid nor an open item.`)
     const isMessageDue = times === 1 && workflow.wires.includes('pay.delivered tell.run')
     if (isMessageDue && announcements.size === 0 && !order.wasListed && !order.mayLackMessage)
