@@ -11,6 +11,8 @@ import { createTestDatabase } from '../../../adapters/prisma/test-database'
 import { startContractCreator } from '../../chain-triggers/request-contracts'
 import { chainOf } from '../../deps'
 import { pruneBatch } from '../../maintenance/retention'
+import { listFollowedJobs } from '../../payments/sync/followed-jobs'
+import { hasUnsearched } from '../../payments/sync/sync-chain'
 import { syncPayments } from '../../payments/sync/sync-payments'
 import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
 import { lowerAddress } from '../../relayer/relay'
@@ -25,6 +27,7 @@ import { pollChain, pollSchedules } from './triggers.fixture'
 import { DOWNTIME_DAYS } from './workflows.fixture'
 
 const SETUP_POLL_MS = 400
+const MAX_SYNC_PASSES = 5
 /** Timeouts pass in real time, and the result must not depend on the machine’s load. */
 const MEMBER_TIMEOUT_MS = 50_000
 
@@ -102,7 +105,14 @@ export async function openCopy({ coordinator, chain, clock }: LaggingModel, log:
       for (const node of await connectedNodes(engine.deps()))
         await sendCopies(engine.deps(), node, await store.dueCopies([node.address], clock.nowMs(), 100))
     },
-    syncPayments: () => syncPayments(engine.deps()),
+    /** A pass makes a limited number of requests. After an old backup’s restore, it takes several until no period is unsearched. */
+    async syncPayments() {
+      for (let pass = 0; pass < MAX_SYNC_PASSES; pass++) {
+        await syncPayments(engine.deps())
+        const jobs = await listFollowedJobs(engine.deps())
+        if (!jobs.some((job) => 'cursor' in job && hasUnsearched(job))) return
+      }
+    },
     /** Reads a job’s paid rows of all time and their total, as its page does. */
     async readStatement({ deployment }: Job) {
       const { rows } = await loadStatementRows(reader, { deployment }, { filter: 'paid', limit: 1_000 })
