@@ -11,3 +11,9 @@ export async function deployWithThrowawayKey({ page, label, button }: Reader): P
 /** The card whose heading starts with this title. */
 export const cardOf = (page: Page, title: string): Locator =>
   page.locator('section', { has: page.getByRole('heading', { name: new RegExp(`^${title}`) }) }).last()
+
+/** Waits until a deployment’s page shows the feed’s value and is healthy. The health is polled less often than the value. */
+export async function waitForHealthyFeed(page: Page): Promise<void> {
+  await page.locator('[data-feed-value]').waitFor()
+  await page.getByText('Healthy', { exact: true }).first().waitFor()
+}

@@ -1,4 +1,4 @@
-import { cardOf, deployWithThrowawayKey } from '../deployment-steps'
+import { cardOf, deployWithThrowawayKey, waitForHealthyFeed } from '../deployment-steps'
 import { waitUntilIdle } from '../product'
 import type { Example } from '../reader'
 
@@ -34,7 +34,7 @@ export const follow: Example = async (reader) => {
 
   await deployWithThrowawayKey(reader)
   // At this width, a card is about as wide as the manual shows it.
-  await page.setViewportSize({ width: 900, height: 710 })
+  await page.setViewportSize({ width: 900, height: 730 })
   const samples = cardOf(page, label('Sample contracts'))
   for (const amount of ['50', '250']) {
     await samples.getByLabel(label('Tokens to mint')).fill(amount)
@@ -43,7 +43,7 @@ export const follow: Example = async (reader) => {
   }
   const run = page.getByRole('row').filter({ hasText: label('Settled') })
   await run.waitFor()
-  await page.locator('[data-feed-value]').waitFor()
+  await waitForHealthyFeed(page)
   await page.evaluate(() => scrollTo(0, 0))
   await save('public/docs/chain-triggers-deployment.png')
 

@@ -8,7 +8,7 @@ export const follow: Example = async (reader) => {
   /** Saves the top of the page in a narrow window, so that its text stays readable in the manual. */
   async function saveTop(file: string) {
     const size = page.viewportSize()
-    await page.setViewportSize({ width: 1024, height: 560 })
+    await page.setViewportSize({ width: 1024, height: 572 })
     await save(file)
     if (size) await page.setViewportSize(size)
   }
@@ -44,6 +44,7 @@ export const follow: Example = async (reader) => {
     .first()
     .click()
   await button('Compare responses').waitFor()
+  await page.getByRole('button', { name: 'Fit to view' }).click()
   await save('public/docs/deployment-health-editor.png')
   await button('Compare responses').click()
   await dialog.getByRole('region', { name: 'New response' }).getByText('102.25').first().click()

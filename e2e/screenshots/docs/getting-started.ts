@@ -50,5 +50,7 @@ export const follow: Example = async (reader) => {
     .first()
     .click()
   await page.getByRole('heading', { name: 'Verified in this browser' }).waitFor()
+  // The window ends below the proof.
+  await page.setViewportSize({ width: 1440, height: 886 })
   await save('public/docs/run.png')
 }

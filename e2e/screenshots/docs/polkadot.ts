@@ -1,4 +1,4 @@
-import { deployWithThrowawayKey } from '../deployment-steps'
+import { deployWithThrowawayKey, waitForHealthyFeed } from '../deployment-steps'
 import { dryRun, type Example } from '../reader'
 
 export const follow: Example = async (reader) => {
@@ -17,15 +17,13 @@ export const follow: Example = async (reader) => {
   await save('public/docs/polkadot-dry-run.png', page.locator('.react-flow'))
 
   await deployWithThrowawayKey(reader)
-  await page.setViewportSize({ width: 900, height: 700 })
+  await page.setViewportSize({ width: 900, height: 690 })
   // Opening the account takes several blocks, and each block executes a real runtime.
   await page
     .getByRole('row')
     .filter({ hasText: label('Settled') })
     .waitFor({ timeout: 600_000 })
-  await page.locator('[data-feed-value]').waitFor()
-  // The health is polled less often than the runs.
-  await page.getByText('Healthy', { exact: true }).first().waitFor()
+  await waitForHealthyFeed(page)
   await save('public/docs/polkadot-deployment.png')
 
   await page.getByRole('tab', { name: label('Integration') }).click()

@@ -21,5 +21,7 @@ export const follow: Example = async (reader) => {
   await sheet.getByRole('checkbox', { name: label('I accept this') }).waitFor()
   await waitForStressTest(page)
   await expect(sheet.locator('[aria-busy="true"]')).toHaveCount(0)
+  // The sheet is as high as the window, and ends below the changes.
+  await page.setViewportSize({ width: 1440, height: 812 })
   await save('public/docs/editor-upgrade.png', sheet)
 }

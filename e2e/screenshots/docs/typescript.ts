@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { PHAT } from '../../instance'
+import { waitForHealthyFeed } from '../deployment-steps'
 import type { Example } from '../reader'
 
 export const follow: Example = async ({ page, markdown, save }) => {
@@ -23,7 +24,7 @@ export const follow: Example = async ({ page, markdown, save }) => {
     const { deployment } = JSON.parse(await phat('deploy', 'feed.ts', '--history', 'eip155:31337=full', '--json'))
     await page.setViewportSize({ width: 1024, height: 600 })
     await page.goto(deployment.url)
-    await page.locator('[data-feed-value]').waitFor()
+    await waitForHealthyFeed(page)
     await page.getByText('Settled', { exact: true }).filter({ visible: true }).first().waitFor()
     await save('public/docs/typescript-deployment.png')
     await phat('deployments', 'pause', 'feed.ts')
