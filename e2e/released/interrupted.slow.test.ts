@@ -14,6 +14,8 @@ interface Interrupted extends Record<'recovered' | 'parked' | 'waitingRetry' | '
   /** Recordings have the Safe’s jobs from 0.5.0 on. */
   list?: { id: Hex; token: Hex }
   payday?: { id: Hex }
+  /** Recordings have held calls from 0.6.0 on. `itemRunId` names the item with which the owner resumes them. */
+  held?: { id: Hex; runId: Hex; itemRunId: Hex }
   awaited: { reverted: Hex; mined: Hex; confirmed: Hex }
   waived: string[]
   evidence: Record<string, Hex>
@@ -27,7 +29,7 @@ const { owner, approvers, sender } = THROWAWAY
 
 describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', ({ name, folder }) => {
   const recorded = readReleased<Interrupted>(folder, 'interrupted.json')
-  const { recovered, parked, waitingRetry, awaited, form, list, payday } = recorded
+  const { recovered, parked, waitingRetry, awaited, form, list, payday, held } = recorded
   const cleanUp: (() => unknown)[] = []
   let opened: Awaited<ReturnType<typeof openAt>>
   let outside: Outside
@@ -126,6 +128,17 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
       const { run } = await opened.engine.act({ ...signed, approvals: [ledgerApprovalOf(approvers[0], signed.act)] })
       await opened.expectEnd(run ?? '0x', 'settled')
     })
+
+    if (held)
+      test('the calls that a restore has put on hold stay held, and are made once after they are resumed', async () => {
+        // The run gets a wake time after the downtime only once the current engine has looked at it.
+        await expect.poll(async () => (await runOf(held.runId)).wakeMs ?? 0, POLL).toBeGreaterThan(recorded.stoppedMs + DOWNTIME_MS)
+        expect(await runOf(held.runId)).toMatchObject({ status: 'due', reason: expect.stringContaining('the owner resumes') })
+        expect(await paidTo('held')).toEqual([1n, 2n])
+        await opened.engine.dismissOpenItems(owner.key, held.id, { runId: held.itemRunId, slot: -1, resume: true })
+        await opened.expectEnd(held.runId, 'settled')
+        expect(await paidTo('held')).toEqual([1n, 2n, 3n])
+      })
 
     if (list && payday) {
       /** Each payment is 10 tokens of 6 decimals. */

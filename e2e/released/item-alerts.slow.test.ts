@@ -10,8 +10,8 @@ const HOUR_MS = 3_600_000
 describe.each(recordingsWith('proposal.json'))('the alert about the open item of $name', ({ folder }) => {
   const { deployments, queued } = readReleased<PendingWork>(folder, 'expected.json')
   const id = deployments.find(({ is }) => is === 'items')?.id ?? '0x'
-  // The recorded owners have no channel, so their alerts are unsent.
-  const markAsSent = `update notice set state = 'told', told_ms = next_ms where subject = '(open items)'`
+  // The recorded owners have no channel, so their alerts are unsent. From 0.6.0 on, the subject ends with the item’s cause.
+  const markAsSent = `update notice set state = 'told', told_ms = next_ms where starts_with(subject, '(open items)')`
 
   test.each([
     ['is not sent again', markAsSent, 0],

@@ -14,6 +14,8 @@ interface Recorded extends Expected {
   failed: { id: string }[]
   feeds: { deployment: string; address: string; now: object }[]
   pinnedRun: string
+  /** The statement of the deployment that is `payList`. Releases have it from 0.6.0 on. */
+  statement?: { payments: object[]; totals: object[]; counts: object }
   customBrick: { id: string }
   statusPage: { slug: string }
   operator: { name: string; address: string }
@@ -46,10 +48,15 @@ export function testRecorded(folder: string, source: Source, api: () => Released
   const expectMetrics = async (origin: string, names: string[]) =>
     expect(await readMetricNames(origin, accessToken)).toEqual(expect.arrayContaining(names))
 
-  async function expectSumToGrow(id: string) {
-    const sum = Number((await feedOf(id))?.amount)
+  /** Runs a deployment that the release has run twice. */
+  async function expectThirdRound(id: string) {
     await expectSettled(await startRun(connectAsOwner(api().url, accessToken, owner), owner, id))
     await expect.poll(() => feedOf(id), POLL).toMatchObject({ roundId: '3' })
+  }
+
+  async function expectSumToGrow(id: string) {
+    const sum = Number((await feedOf(id))?.amount)
+    await expectThirdRound(id)
     // The stored sum holds two prices. If it had been lost, the feed would now show a single price.
     expect(Number((await feedOf(id))?.amount)).toBeGreaterThan(sum)
   }
@@ -70,6 +77,14 @@ export function testRecorded(folder: string, source: Source, api: () => Released
     expect(bricks).toContainEqual(expect.objectContaining(expected.customBrick))
     expect(await api().json(`status/${expected.statusPage.slug}`, { token: '' })).toMatchObject({ deployment: idOf('feed') })
   })
+
+  const { statement } = expected
+  if (statement)
+    test('gives a pay list’s statement with the same rows and totals', async () =>
+      expect(await api().json(`deployments/${idOf('payList')}/payments`)).toMatchObject(statement))
+
+  if (expected.deployments.some(({ is }) => is === 'sources'))
+    test('goes on writing the feed of a Sources brick', () => expectThirdRound(idOf('sources')))
 
   test('writes the price of a webhook message that is signed with the stored secret', async () => {
     await expectSettled(await sendPrice(api().url, idOf('webhookHmac'), secret.value, '12.5'))

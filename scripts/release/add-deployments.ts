@@ -49,6 +49,7 @@ export async function addDeployments(running: Running) {
     ),
     operator: await runTwice(await deploy(running, workflows.sum('Sum on an operator’s node'), operatorFlags(running))),
     table: await run(running, await deploy(running, shipped('bricks/csv/example.json'), [...SMALL_COMMITTEE, ...toLocalFeed])),
+    sources: await runTwice(await deploy(running, shipped('bricks/sources/example.json'), [...SMALL_COMMITTEE, ...toLocalFeed])),
     functions: await answerRequest('functions'),
     vrf: await answerRequest('vrf'),
     // The draw runs every minute by itself. It comes last, so that it adds few runs.

@@ -53,10 +53,10 @@ export async function waitFor<T>(what: string, read: () => Promise<T | false | u
   throw new Error(`Timed out waiting for ${what}.`)
 }
 
-/** Starts a run as the deployment’s owner, and returns its id. */
-export async function startRun(client: Client, owner: Owner, deployment: string): Promise<string> {
+/** Starts a run as the deployment’s owner, and returns its id. `fields` are added to the act, and may replace its action. */
+export async function startRun(client: Client, owner: Owner, deployment: string, fields: object = {}): Promise<string> {
   const [{ instance }, { nextNonce: nonce }] = await Promise.all([client.getHealth(), client.getOwner({ params: { key: owner.key } })])
-  const signed = signAct(owner, { action: 'run', instance, owner: owner.key, nonce, expiryMs: Date.now() + 600_000, deployment })
+  const signed = signAct(owner, { action: 'run', instance, owner: owner.key, nonce, expiryMs: Date.now() + 600_000, deployment, ...fields })
   return (await client.runDeployment({ params: { id: deployment }, body: { signed } })).runId
 }
 

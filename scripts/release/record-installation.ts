@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { addDeployments, addOffence } from './add-deployments'
+import { addUngrantedJobs, readStatement, retryPayList } from './add-payments'
 import { addPendingWork, addProposals, fillQueues, readPendingWork } from './add-pending-work'
 import { addTeam } from './add-team'
 import { archiveInstallation } from './archive-installation'
@@ -29,6 +30,8 @@ const EVIDENCE_FILES = [
   ['evidence-group.json', 'group'],
   ['evidence-sealed.json', 'sealed'],
   ['evidence-approvers.json', 'approvers'],
+  ['evidence-sources.json', 'sources'],
+  ['evidence-rereading.json', 'payList'],
 ] as const
 
 /** Starts a release and a node, uses them as an owner and an admin would, and records what they then hold. */
@@ -43,9 +46,11 @@ async function fillAndRecord(running: Running): Promise<Files> {
   const { id: customBrick } = await client.saveCustomBrick({ body: { file: customBrickFile } })
   await client.publishTemplate({ body: { graph: feed } })
   const { offence, proof } = await addOffence(running)
+  const { safe, closedJob, failed } = await addUngrantedJobs(running)
   const pendingWork = await addPendingWork(running)
   const proposals = await addProposals(running, pendingWork)
-  const added = { offence, ...pendingWork, ...(await addDeployments(running)) }
+  const payList = await retryPayList(running, safe, failed)
+  const added = { offence, closedJob, payList, ...pendingWork, ...(await addDeployments(running)) }
   await client.pinRun({ params: { id: added.feed.runId } })
   const { page } = await client.publishStatusPage({ params: { id: added.feed.id }, body: { evidenceVersion: 2 } })
   const evidence = Object.fromEntries(EVIDENCE_FILES.map(([file, is]) => [file, added[is].runId]))
@@ -57,6 +62,7 @@ async function fillAndRecord(running: Running): Promise<Files> {
     'proposal.json': proposals.file,
   }
   for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
+  const statement = await readStatement(running, payList.id)
   await stopNode()
   const queued = await fillQueues(running, added)
   const queuedRuns = [...queued.queue, ...queued.nodeQueue].map(({ run }) => run)
@@ -74,7 +80,7 @@ async function fillAndRecord(running: Running): Promise<Files> {
   const rest = { evidence, pinnedRun: added.feed.runId, customBrick: { id: customBrick }, statusPage: { slug: page?.slug }, operator }
   return {
     ...files,
-    'expected.json': { ...contents, ...rest, ...pending, metrics, members, throwaway: THROWAWAY },
+    'expected.json': { ...contents, ...rest, ...pending, statement, metrics, members, throwaway: THROWAWAY },
     'installation.backup': readFileSync(path.join(release.workFolder, 'installation.backup')),
   }
 }

@@ -1,5 +1,5 @@
-import { importBatchFile } from '../../../engine/protocol/settle/safe-grant/builder.fixture'
 import { openSafe } from '../../../engine/runtime/testing/safe.fixture'
+import { grantJobs } from '../add-payments'
 import { waitFor } from '../owner-actions'
 import { deploy, operatorFlags, phatAs, type Running, retry, run, runWith } from '../running-release'
 import { THROWAWAY } from '../throwaway'
@@ -12,16 +12,12 @@ const PAYDAY_LEAD_MS = 60_000
 export async function addSafePayments(running: Running) {
   const { client } = running
   const safe = await openSafe(running.chainRpcUrl)
-  async function grant(id: string) {
-    const { grants } = await client.getSafeGrants({ params: { id } })
-    for (const { kind, text } of grants.flatMap(({ files }) => files)) if (kind === 'setup') await safe.exec(...importBatchFile(text))
-  }
   const paydayMs = Math.ceil((Date.now() + PAYDAY_LEAD_MS) / 60_000) * 60_000
   const id = await deploy(running, twoPaydays(safe, new Date(paydayMs)), operatorFlags(running))
   await phatAs(running, THROWAWAY.owner, ['deployments', 'pause', id])
 
   const listId = await deploy(running, payList(safe), operatorFlags(running))
-  for (const job of [id, listId]) await grant(job)
+  for (const job of [id, listId]) await grantJobs(running, safe, job)
   const list = await runWith(running, listId, { rows: [{ id: 'Inv-1' }, { id: 'Inv-2' }] })
 
   await waitFor('both paydays to pass', async () => Date.now() > paydayMs + 10_000)

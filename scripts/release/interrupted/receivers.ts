@@ -9,6 +9,7 @@ export const RECEIVERS = {
   afterWrite: `0x${'24'.repeat(20)}`,
   upkeep: `0x${'25'.repeat(20)}`,
   unpaid: `0x${'26'.repeat(20)}`,
+  held: `0x${'27'.repeat(20)}`,
 } as const
 
 /** `logs` emits the data of each call, so that a test can count the calls. */

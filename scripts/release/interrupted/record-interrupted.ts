@@ -16,6 +16,7 @@ import { addForm, addUnsentAlert } from './add-form'
 import { addSafePayments } from './add-safe-payments'
 import { addWaivers } from './add-waivers'
 import { addWalletOwner } from './add-wallet-owner'
+import { addOrdersToHold, deliverLostReport, holdNextOrder, signLostReport } from './held-calls'
 import { OUTSIDE_HOST, type Outside, serveOutside } from './outside.fixture'
 import { RECEIVERS, setReceiver } from './receivers'
 import { addSecondChain, declareUnpaid, reuseLostId, SECOND_CHAIN, SECOND_CHAIN_ID } from './second-chain'
@@ -61,17 +62,23 @@ async function signCallsAfterBackup(running: Running) {
   const target = ['--target', `pay=${SECOND_CHAIN}/${RECEIVERS.unpaid}`]
   const onSecondChain = await deploy(running, ordersById, [...SMALL_COMMITTEE, ...SHORT_VALIDITY, ...target])
   await runWith(running, onSecondChain, { id: 'kept', order: '1' })
+  const toHold = await addOrdersToHold(running)
   await running.release.phat(['backup', 'installation.backup'], VARIABLES)
   await setReceiver(running, 'recovered', 'reverts')
   return {
+    report: await signLostReport(running, toHold),
     unknown: await runWith(running, onSecondChain, { id: 'lost', order: '2' }),
     recovered: await runWith(running, id, { id: '2' }, 'failed'),
   }
 }
 
-async function addWaitingWork(running: Running, outside: Outside, { recovered, unknown }: Record<'recovered' | 'unknown', { id: string }>) {
+type LostCalls = Awaited<ReturnType<typeof signCallsAfterBackup>>
+
+async function addWaitingWork(running: Running, outside: Outside, { recovered, unknown, report }: LostCalls) {
   const { client } = running
+  await deliverLostReport(running, report)
   await reuseLostId(running, unknown.id)
+  const held = await holdNextOrder(running, report.id)
   const wallet = await addWalletOwner(running)
   await client.inviteOperators({ body: { owner: THROWAWAY.owner.key, chains: [LOCAL_CHAIN] } })
   await setReceiver(running, 'retry', 'reverts')
@@ -105,7 +112,7 @@ async function addWaitingWork(running: Running, outside: Outside, { recovered, u
   }
   const files: Files = {}
   for (const [file, runId] of Object.entries(evidence)) files[file] = await download(running, `runs/${runId}/evidence`)
-  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, carried, list, payday, unpaid, wallet, evidence } }
+  return { files, work: { recovered, parked, waitingRetry, awaited, form, gated, carried, list, payday, unpaid, wallet, held, evidence } }
 }
 
 /** Moves a sum from simulated workers to the node, which continues it. */
