@@ -77,7 +77,7 @@ beforeEach(() => {
 })
 
 test('a deployment without runs has nothing to compare', async () => {
-  expect((await deploy(stricter, '--dry-run')).text).toContain('Rehearsal: The deployment has no finished runs yet')
+  expect((await deploy(stricter, '--dry-run')).text).toContain('Rehearsal: The deployment had no finished runs')
   expect((await deploy(stricter, '--dry-run', '--strict')).code).toBe(3)
 })
 

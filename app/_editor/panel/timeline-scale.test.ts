@@ -15,6 +15,7 @@ describe('the axis of how long workers took', () => {
         expect(endMs).toBeGreaterThanOrEqual(Math.max(...took.map((one) => one ?? 0)))
         expect(ticks.length).toBeGreaterThanOrEqual(1)
         expect(ticks.length).toBeLessThanOrEqual(7)
+        expect(Math.max(...ticks)).toBeLessThan(endMs * 0.95)
       }),
     )
   })

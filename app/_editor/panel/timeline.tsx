@@ -36,10 +36,7 @@ export function Timeline({ result }: { result: DryRunResult }) {
         {ticks.map((tick) => (
           <span
             key={tick}
-            className={cx(
-              'figures absolute top-1.5 whitespace-nowrap',
-              tick > endMs * 0.9 ? '-translate-x-full' : tick > 0 && '-translate-x-1/2',
-            )}
+            className={cx('figures absolute top-1.5 whitespace-nowrap', tick > 0 && '-translate-x-1/2')}
             style={{ left: at(tick) }}
           >
             {tick === 0 ? '0' : formatElapsed(tick).replace('.00', '')}

@@ -88,7 +88,7 @@ function columnsOf(chain: ChainInfo, onTransaction: (hash: string) => void): Col
     {
       id: 'what',
       head: columns.what,
-      className: 'max-sm:w-full',
+      className: 'max-sm:w-full max-sm:py-2 max-sm:pl-4',
       cell: (row) => (
         <>
           <PurposeLink purpose={row.for} />

@@ -84,7 +84,7 @@ export function FeedTable({ rows, selection }: Props) {
   return (
     <Card flush title={texts.title} hint={`${rows.length} on ${chainNames.join(', ')}`} end={<StateCounts rows={sorted} />}>
       {/* The height cuts through a row, which shows that the table scrolls. */}
-      <div className="[&>section]:max-h-[25.5rem] max-sm:[&>section]:max-h-[24.5rem] [&_th]:sticky [&_th]:top-0 [&_th]:z-1 [&_th]:bg-panel max-sm:[&_thead]:hidden">
+      <div className="[&>section]:max-h-[25rem] max-sm:[&>section]:max-h-[25.75rem] [&_th]:sticky [&_th]:top-0 [&_th]:z-1 [&_th]:bg-panel">
         <Table
           caption={texts.title}
           columns={isPhone ? [stacked] : columns}

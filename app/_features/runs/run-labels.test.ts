@@ -25,7 +25,7 @@ describe('a run in words', () => {
   it('says what a run that goes on is doing', () => {
     expect(labelOfRun(foldRun(sampleRuns.settled.slice(0, 1))).text).toBe('Due')
     expect(labelOfRun(foldRun(sampleRuns.settled.slice(0, 2))).text).toBe('Observing')
-    expect(labelOfRun(foldRun(sampleRuns.settled.slice(0, -2))).text).toBe('Settled, waiting for finality')
+    expect(labelOfRun(foldRun(sampleRuns.settled.slice(0, -2))).text).toBe('Settling, waiting for finality')
   })
   it('says what each stage came to', () => {
     expect(stageWords(sampleRuns.settled)).toEqual([

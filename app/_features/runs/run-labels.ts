@@ -34,16 +34,20 @@ export const endedWithoutCommittee = ({ status, committee, missing }: RunView): 
 /** Returns the label of a run’s badge. `messageOnly` is true if the run only sends messages to another chain. */
 export function labelOfRun(view: RunView, messageOnly = false): StatusLabel {
   const { status, stages, effects, settlements } = view
-  const awaitsFinality: StatusLabel = { text: `${labelOfStatus('settled', messageOnly).text}, waiting for finality`, tone: 'run' }
+  // The label starts with the status that lists of runs show.
+  const awaitingFinality = (listed: 'settling' | 'settled'): StatusLabel => ({
+    text: `${labelOfStatus(listed, messageOnly).text}, waiting for finality`,
+    tone: 'run',
+  })
   if (status.kind === 'unknown') return statusLabels.due
   if (status.kind === 'gapped') return labelOfStatus(status.end, messageOnly)
   if (status.kind === 'ended') {
     if (status.end === 'settled' && settlements.length === 0 && effects.length > 0) return statusLabels.sent
     const waits = status.end === 'settled' && stages.some(({ id, state }) => id === 'final' && state === 'running')
-    return waits ? awaitsFinality : labelOfStatus(status.end, messageOnly)
+    return waits ? awaitingFinality('settled') : labelOfStatus(status.end, messageOnly)
   }
   if (effects.some(({ state }) => state === 'retrying') && !hasUnsentReports(view)) return statusLabels.retrying
-  if (status.stage === 'final') return awaitsFinality
+  if (status.stage === 'final') return awaitingFinality('settling')
   return status.stage === 'settle' ? labelOfStatus('settling', messageOnly) : RUNNING_LABELS[status.stage]
 }
 

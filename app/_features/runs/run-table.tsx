@@ -40,13 +40,6 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
   const isPhone = useIsPhone()
   const { rows, toggleOf } = useFoldedRuns(runs, isFiltered)
   const amounts = formatAmounts(runs)
-  const amountOf = ({ id, agreedValues }: RunSummary) =>
-    amounts.has(id) ? (
-      <>
-        {amounts.get(id)}
-        {agreedValues && <span className="block font-sans text-2xs text-ink-3">{texts.oneOf(agreedValues)}</span>}
-      </>
-    ) : undefined
   const cancelButton = ({ id, status }: RunSummary) => owner && CANCELLABLE.includes(status) && <CancelIconButton run={{ id, owner }} />
   const stacked: Column<RunSummary> = {
     id: 'run',
@@ -70,7 +63,7 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
           {run.usesDemoData && <DemoDataBadge />}
           {amounts.has(run.id) && !leadsWithAmount(run) && (
             <span className="wrap-anywhere text-right">
-              <span className="text-ink-3">{texts.value}</span> <span className="figures">{amountOf(run)}</span>
+              <span className="text-ink-3">{texts.value}</span> <span className="figures">{amounts.get(run.id)}</span>
             </span>
           )}
         </div>
@@ -101,7 +94,7 @@ export function RunTable({ runs, showDeployment = false, owner, isFiltered = fal
         </>
       ),
     },
-    { id: 'value', head: texts.value, numeric: true, cell: (run) => amountOf(run) ?? <span className="text-ink-3">–</span> },
+    { id: 'value', head: texts.value, numeric: true, cell: (run) => amounts.get(run.id) ?? <span className="text-ink-3">–</span> },
     { id: 'due', head: texts.due, numeric: true, cell: ({ dueMs }) => <TimeAgo atMs={dueMs} /> },
     {
       id: 'took',
@@ -189,11 +182,15 @@ function reasonTextOf({ status, result, reason, titledReason = reason, queued }:
 const leadsWithAmount = ({ status, result = '', amount }: RunSummary): boolean =>
   status !== 'skipped' && amount !== undefined && result.startsWith(`${formatNumber(amount)} written`)
 
-/** Returns each run’s value by the run’s id. The values of a deployment are formatted together, so that they line up. */
+/**
+ * Returns each run’s value by the run’s id. The values of a deployment are formatted together, so that they line up. A run that agreed on
+ * several values has none, because the list cannot say which one it shows.
+ */
 function formatAmounts(runs: readonly RunSummary[]): ReadonlyMap<string, string | undefined> {
+  const withOneValue = runs.filter(({ amount, agreedValues }) => amount !== undefined && !agreedValues)
   return new Map(
     [...new Set(runs.map(({ deploymentId }) => deploymentId))].flatMap((deployment) => {
-      const own = runs.filter(({ deploymentId, amount }) => deploymentId === deployment && amount !== undefined)
+      const own = withOneValue.filter(({ deploymentId }) => deploymentId === deployment)
       const formatted = formatNumbers(own.flatMap(({ amount }) => amount ?? []))
       return own.map(({ id }, at) => [id, formatted[at]] as const)
     }),

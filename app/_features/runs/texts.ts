@@ -3,7 +3,6 @@ export const runTexts = {
   all: 'All runs',
   title: 'Runs',
   list: {
-    oneOf: (count: number) => `1 of ${count} values`,
     lead: 'The runs of all deployments, newest first, each with its result and the reason.',
     caption: 'Runs',
     run: 'Run',

@@ -11,7 +11,7 @@ export function NoAlertChannel({ owner }: { owner: string }) {
   const { account } = useWallet()
   const [isOpen, setOpen] = useState(false)
   return (
-    <section className="flex min-h-row flex-wrap items-center gap-x-2 gap-y-1 rounded-3 bg-hover px-3 py-1.5 text-xs">
+    <section className="flex min-h-row flex-wrap items-center gap-x-2 gap-y-1 rounded-3 bg-hover px-3 py-1.5 text-xs max-sm:py-3">
       <BellOff size={14} aria-hidden="true" className="text-ink-2" />
       <span className="font-medium">{texts.noChannelLead}</span>
       <span className="min-w-0 flex-1 text-ink-2 max-sm:basis-full">{texts.noChannel}</span>

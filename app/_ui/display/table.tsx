@@ -38,7 +38,8 @@ export function Table<Row>({
     <section aria-label={caption} className="relative overflow-x-auto">
       <table className="w-full border-collapse text-xs">
         <caption className="sr-only">{caption}</caption>
-        <thead>
+        {/* A single column’s header would only repeat the title above the table. */}
+        <thead className={cx(columns.length === 1 && 'sr-only')}>
           <tr>
             {columns.map((column) => (
               <th

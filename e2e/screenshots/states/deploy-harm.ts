@@ -38,7 +38,7 @@ const upgrading = (name: string, result: RegExp, edits: readonly Edit[], first: 
     await openSheetOf(edits.reduce((graph: Graph, edit) => edit(graph), created.graph))
     await expect(sheet.getByRole('list', { name: 'What you sign' })).toContainText('You replace')
     await waitForStressTest(page)
-    await expect(sheet.getByRole('region', { name: 'Rehearsal' })).toContainText(/would have|nothing to compare|Cannot tell/)
+    await expect(sheet.getByRole('region', { name: 'Rehearsal' })).toContainText(/would have|to compare|Cannot tell/)
     await expect(sheet.getByRole('region', { name: 'Before you sign' }).getByText(result).first()).toBeInViewport({ ratio: 1 })
   },
 })

@@ -22,8 +22,7 @@ export const countRuns = (count: number): string => `${count} ${count === 1 ? 'r
  */
 export function summarizeRehearsal({ counts }: Pick<Rehearsal, 'counts'>): string {
   const { total, leftOut = 0 } = counts
-  if (leftOut === 0)
-    return total === 0 ? 'The deployment has no finished runs yet, so there is nothing to compare.' : summarizeVerdicts(counts)
+  if (leftOut === 0) return total === 0 ? 'The deployment had no finished runs to compare.' : summarizeVerdicts(counts)
   const omitted = `The rehearsal leaves out ${countRuns(leftOut)} from before the last upgrade, which the running version cannot replay.`
   return `${total === 0 ? 'There is nothing to compare.' : summarizeVerdicts(counts)} ${omitted}`
 }

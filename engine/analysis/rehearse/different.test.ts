@@ -200,7 +200,7 @@ test.each(['cron', 'interval'])('another schedule by %s is a note', async (brick
 })
 
 test.each([
-  [0, 0, 0, 'The deployment has no finished runs yet, so there is nothing to compare.'],
+  [0, 0, 0, 'The deployment had no finished runs to compare.'],
   [100, 0, 0, 'The last 100 runs would have ended the same.'],
   [95, 3, 2, '3 of the last 100 runs would have ended differently. Cannot tell for 2.'],
   [98, 0, 2, 'Cannot tell for 2 of the last 100 runs. The other 98 would have ended the same.'],

@@ -18,7 +18,7 @@ export const approverTexts = {
     copyAll: 'Copy all links',
     help: 'Send each approver their link. They sign once, and need no account. The links stay valid if you close this sheet.',
     awaited: (count: number) =>
-      `${count === 1 ? '1 approver has' : `${count} approvers have`} not confirmed yet. Their links are under “Approvers”.`,
+      `${count === 1 ? '1 approver has' : `${count} approvers have`} not confirmed yet. Send them the links in the list of approvers.`,
   },
   threshold: 'Approvals needed',
   outOf: (threshold: number, count: number) => `${threshold} of ${count}`,

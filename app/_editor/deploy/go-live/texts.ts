@@ -112,7 +112,8 @@ export const goLiveTexts = {
     short: (name: string) => `The relayer on ${name} needs funds.`,
     unknown: (name: string) => `The relayer’s balance on ${name} is not known yet.`,
     budget: (name: string) => `Daily gas budget on ${name}`,
-    budgetHelp: 'All deployments share it, and stop writing when it is used up. The proposal leaves room for fees to triple.',
+    budgetHelp:
+      'All deployments share it, and stop writing when it is used up. The proposal covers at least one write a minute, even if fees triple.',
     budgetWrong: 'Enter an amount above 0, such as 0.05.',
     budgetNeedsAdmin: 'An admin sets the gas budget on the Chains page.',
   },

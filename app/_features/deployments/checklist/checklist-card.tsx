@@ -25,12 +25,13 @@ export function ChecklistCard({ deployment, chains }: { deployment: Deployment; 
   const [focus, setFocus] = useState<SheetFocus>()
   const items = query.state === 'ready' ? query.data.items : []
   const count = (state: string) => items.filter((item) => item.state === state).length
+  const hasQuestion = query.state === 'ready' && query.data.consumer === null
   const shown = items.filter(({ state }) => showsAll || state === 'open')
   return (
     <Card
       flush
       title={texts.title}
-      hint={items.length > 0 && texts.open(count('open'))}
+      hint={items.length > 0 && texts.open(count('open'), hasQuestion)}
       end={
         count('done') + count('waived') > 0 && (
           <Button size="sm" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>

@@ -2,7 +2,10 @@
 export const checklistTexts = {
   title: 'Go-live checklist',
   failed: 'The checklist did not load',
-  open: (count: number) => (count === 0 ? 'Nothing is open' : `${count} open`),
+  open(count: number, hasQuestion: boolean) {
+    if (count === 0) return 'Nothing is open'
+    return hasQuestion ? `${count} open, 1 question` : `${count} open`
+  },
   closed: (done: number, waived: number) => (waived === 0 ? `${done} done` : `${done} done, ${waived} waived`),
   states: { done: 'Done', open: 'Open', waived: 'Waived' },
   fix: 'Fix',

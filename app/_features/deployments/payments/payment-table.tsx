@@ -52,9 +52,13 @@ export function PaymentTable({ list, chains }: { list: PaymentList; chains: read
             <div className="font-medium">{idOf(row)}</div>
             <Transfers payment={row} />
             <State payment={row} />
-            <div className="flex justify-between gap-4 text-ink-3">
+            <div className="flex flex-wrap justify-between gap-x-4 gap-y-1 text-ink-3">
               <span>{dateOf(row)} UTC</span>
-              {transactionOf(row)}
+              {row.transaction && (
+                <span>
+                  {texts.columns.transaction} {transactionOf(row)}
+                </span>
+              )}
             </div>
           </li>
         ))}
@@ -79,7 +83,10 @@ function Transfers({ payment }: { payment: ListedPayment }) {
   return payment.transfers?.map((transfer, position) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a payment may have two equal transfers, and their order is fixed
     <div key={position} className="flex items-center justify-between gap-x-4 text-right max-lg:flex-wrap lg:whitespace-nowrap">
-      <MonoId id={transfer.recipient} head={8} tail={6} className="shrink-0" />
+      <span className="flex shrink-0 items-center gap-1.5">
+        <span className="text-ink-3 lg:hidden">{texts.to}</span>
+        <MonoId id={transfer.recipient} head={8} tail={6} />
+      </span>
       <Amount of={transfer} />
     </div>
   ))

@@ -7,6 +7,7 @@ export const paymentTexts = {
   period: { label: 'Period', all: 'All time', days: 'Choose days…', from: 'First day', to: 'Last day' },
   filter: { label: 'State', all: 'All', paid: 'Paid', unpaid: 'Unpaid' },
   columns: { date: 'Date (UTC)', id: 'Id', round: 'Round', transfer: 'Recipient and amount', state: 'State', transaction: 'Transaction' },
+  to: 'To',
   none: 'No payment matches.',
   noId: 'No id',
   hashOnly: 'Only its hash is known',

@@ -28,6 +28,8 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
   /** Two bricks may request the same host. */
   const brickOf = ({ node, name }: RunSource) =>
     names.get(node) ?? (sources.some((other) => other.name === name && other.node !== node) ? node : undefined)
+  /** The values of a brick’s sources get the same decimals, so that they line up. */
+  const amountsOf = ({ node }: RunSource) => shown.flatMap((other) => (other.node === node ? (other.amount ?? []) : []))
   return (
     <Step
       title={texts.title(sources.length)}
@@ -44,6 +46,7 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
               source={source}
               name={withChainNames(source.name, chains)}
               brick={brickOf(source)}
+              among={amountsOf(source)}
             />
           ))}
         </ul>
@@ -66,7 +69,7 @@ export function SourcesStep({ sources, chains, brickNames = {} }: Props) {
   )
 }
 
-function Source({ source, name, brick }: { source: RunSource; name: string; brick: string | undefined }) {
+function Source({ source, name, brick, among }: { source: RunSource; name: string; brick: string | undefined; among: string[] }) {
   const { state, amount } = source
   const isBad = hasProblem(source)
   const stateText = state === 'failed' && amount !== null ? texts.leftOut : texts.states[state]
@@ -85,7 +88,7 @@ function Source({ source, name, brick }: { source: RunSource; name: string; bric
         <span className={showsState ? 'whitespace-nowrap' : 'sr-only'}>{stateText}</span>
         {amount !== null && (
           <span title={amount} className="figures truncate">
-            {formatNumber(amount)}
+            {formatNumber(amount, { among })}
           </span>
         )}
       </span>

@@ -79,6 +79,6 @@ export function PaymentsTable({ payments }: { payments: readonly PaymentRow[] })
 const Recipient = ({ address }: { address: string }) => (
   <Mono title={address}>
     <span className="max-md:hidden">{address}</span>
-    <span className="md:hidden">{shortenId(address, 6, 4)}</span>
+    <span className="whitespace-nowrap md:hidden">{shortenId(address, 6, 4)}</span>
   </Mono>
 )
