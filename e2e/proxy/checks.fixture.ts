@@ -78,7 +78,7 @@ export async function checkPages(page: Page, url: string): Promise<void> {
   await page.keyboard.press('/')
   await page.getByRole('combobox', { name: 'Search the docs' }).fill('traefik')
   await page.getByRole('option', { name: /^Traefik/ }).click()
-  await expect(page).toHaveURL(`${url}/docs/install#traefik`)
+  await expect(page).toHaveURL(`${url}/docs/reverse-proxy#traefik`)
   const addresses = await page.locator('[href^="/"]').evaluateAll((all) => all.map((one) => (one as HTMLAnchorElement).href))
   expect(addresses).toContain(`${url}/icon.svg`)
   expect(addresses.filter((address) => !address.startsWith(url))).toEqual([])
