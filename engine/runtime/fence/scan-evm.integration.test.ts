@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Fault } from '../../../bricks/kit'
 import { SAFE_CALLS_ADDRESS } from '../../contracts/addresses.gen'
 import { graphOf } from '../../workflow/compile/safe-calls.fixture'
 import { feedWrite, pay } from '../coordinator/queue.fixture'
@@ -28,6 +29,7 @@ async function setUp({ logs = [], isRestored, behind = [], nonces = { pending: 1
     loaded,
     chain,
     scan: () => scanEvm(deps, chain, [cursor]),
+    scanFromStored: async () => scanEvm(deps, chain, await openCursors(deps, loaded, await store.callScans([loaded.id]))),
     scanNewest: () => scanNewestBlocks(deps, chain, cursor),
     storedBlock: async () => (await store.callScans([loaded.id]))[0].block,
   }
@@ -48,6 +50,42 @@ test.each([
 ])('the result and the cursor of a search %s', async (_, given, result, block) => {
   const { scan, storedBlock } = await setUp(given)
   expect([await scan(), await storedBlock()]).toEqual([result, block])
+})
+
+/** Makes a chain 50,000 blocks long. Its node answers two searches of logs after each reading of the head, and rate-limits the next. */
+function limitRate(chain, logs) {
+  let allowed = 0
+  chain.final = async () => ({ number: 49_850n, timeMs: 0 })
+  chain.head = async () => {
+    allowed = 2
+    return { number: 50_000n, timeMs: 0 }
+  }
+  chain.logs = async ({ from, to }) => {
+    if (allowed-- <= 0) throw new Fault('chain_unreachable', 'Too many requests.', { remedy: 'Wait.' })
+    return logs.filter(({ block }) => from <= block && block <= to)
+  }
+}
+
+test('a long search continues where a rate limit has stopped it, and finds the old and the new unknown calls', async () => {
+  const { chain, loaded, scanFromStored, storedBlock } = await setUp({})
+  const { slot } = loaded.bundle.content.settlements.find(({ node }) => node === 'call')
+  const runs = [idOf(0xb001), idOf(0xb002)]
+  const logOf = (run, block) => ({ ...settledLog({ deployment: loaded.id, run, slot: 256 * slot }), block })
+  limitRate(chain, [logOf(runs[0], 120n), logOf(runs[1], 49_990n)])
+  for (const block of [20_100n, 40_100n]) {
+    await expect(scanFromStored()).rejects.toThrow('Too many requests')
+    expect(await storedBlock()).toBe(block)
+  }
+  expect([await scanFromStored(), await storedBlock()]).toEqual(['complete', 49_850n])
+  expect(await store.findUnknownCalls(loaded.id, runs, '')).toHaveLength(2)
+})
+
+test('a long search leaves the cursor before the blocks that are not final', async () => {
+  const { chain, scan, storedBlock } = await setUp({})
+  limitRate(chain, [])
+  chain.final = async () => ({ number: 15_000n, timeMs: 0 })
+  await expect(scan()).rejects.toThrow('Too many requests')
+  expect(await storedBlock()).toBe(10_100n)
 })
 
 test('a later search repeats only the blocks that have become final, and the newest ones', async () => {

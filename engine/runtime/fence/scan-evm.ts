@@ -8,7 +8,7 @@ import { createLruCachePerDeps } from '../async/lru-cache'
 import { markProgress } from '../async/stuck-loops'
 import type { RuntimeDeps } from '../deps'
 import { FEED_WRITE_SELECTOR } from '../relayer/movable-feed'
-import { firstBlockSince, listDeliveries } from '../relayer/search-deliveries'
+import { firstBlockSince, type LoggedDelivery, listDeliveries } from '../relayer/search-deliveries'
 import type { LoadedVersion } from '../runs/load'
 import { policyOfVersion } from '../runs/policy'
 import { readDeliveryCalldata } from '../runs/results/delivered-call'
@@ -39,21 +39,23 @@ export async function scanEvm(deps: RuntimeDeps, chain: Chain, cursors: readonly
   const from = start.block === null ? await firstBlockSince(chain, start.timeMs, head.number) : start.block + 1n
   const tip = cursors.map((cursor) => tips(deps).get(keyOf(cursor)) ?? 0n).reduce((a, b) => (a < b ? a : b))
   const unseen = tip - overlapOn(chain)
+  const ids = cursors.map(({ deploymentId }) => deploymentId)
+  // A rate limit may stop every attempt at a long search, so the next one must continue. After a restore, calls are held instead.
+  async function moveCursors(number: bigint) {
+    if (number < final.number) await deps.store.moveCallScans(ids, chain.settings.id, { number, timeMs: start.timeMs })
+  }
+  const saveProgress = gap ? undefined : moveCursors
   const isComplete =
     from !== null &&
     (unseen <= final.number
-      ? await searchBlocks(deps, chain, cursors, from, head.number)
-      : (await searchBlocks(deps, chain, cursors, from, final.number)) &&
+      ? await searchBlocks(deps, chain, cursors, from, head.number, saveProgress)
+      : (await searchBlocks(deps, chain, cursors, from, final.number, saveProgress)) &&
         (await searchBlocks(deps, chain, cursors, max(from, unseen), head.number)))
   if (isComplete) for (const cursor of cursors) tips(deps).set(keyOf(cursor), head.number)
   // Without a restore, history that stays unsearchable is skipped, so that newer calls are still found.
   if (isComplete || (!gap && start.timeMs < final.timeMs - MAX_CURSOR_AGE_MS)) {
     const to = from !== null && from > final.number + 1n ? { number: from - 1n, timeMs: start.timeMs } : final
-    await deps.store.moveCallScans(
-      cursors.map(({ deploymentId }) => deploymentId),
-      chain.settings.id,
-      to,
-    )
+    await deps.store.moveCallScans(ids, chain.settings.id, to)
   }
   if (!isComplete) return 'unsearchable'
   return isWaiting ? 'waiting' : 'complete'
@@ -75,12 +77,30 @@ async function mayShowMoreCalls(deps: RuntimeDeps, chain: Chain, expiryMs: numbe
   return (await chain.nonce(chain.relayer, 'latest')) < pending
 }
 
-/** Returns false if no RPC node can search these blocks. */
-async function searchBlocks(deps: RuntimeDeps, chain: Chain, cursors: readonly [Cursor, ...Cursor[]], from: bigint, to: bigint) {
+/** Returns false if no RPC node can search these blocks. A long search tells `saveProgress` up to which block it has stored the calls. */
+async function searchBlocks(
+  deps: RuntimeDeps,
+  chain: Chain,
+  cursors: readonly [Cursor, ...Cursor[]],
+  from: bigint,
+  to: bigint,
+  saveProgress?: (block: bigint) => Promise<void>,
+) {
+  const { loop, loaded } = cursors[0]
+  const filter = { anchor: anchorOf(loaded.terms, chain.settings), deployment: cursors.map(({ deploymentId }) => deploymentId) }
+  async function onProgress(found: LoggedDelivery[], block: bigint) {
+    await recordDeliveries(deps, chain, cursors, found)
+    await saveProgress?.(block)
+  }
+  const events = await listDeliveries(chain, { ...filter, from, to, loop, onProgress: saveProgress && onProgress })
+  if (events) await recordDeliveries(deps, chain, cursors, events)
+  return events !== null
+}
+
+/** Stores the unknown calls among an anchor’s events. It is idempotent. */
+async function recordDeliveries(deps: RuntimeDeps, chain: Chain, cursors: readonly [Cursor, ...Cursor[]], events: LoggedDelivery[]) {
   const { loop } = cursors[0]
   const anchor = anchorOf(cursors[0].loaded.terms, chain.settings)
-  const events = await listDeliveries(chain, { anchor, deployment: cursors.map(({ deploymentId }) => deploymentId), from, to, loop })
-  if (!events) return false
   for (const { loaded, deploymentId } of cursors) {
     const own = events.filter(({ deployment }) => deployment === deploymentId).filter(createCallFilter(deps, loaded))
     const calls = own.map((event) => ({
@@ -95,7 +115,6 @@ async function searchBlocks(deps: RuntimeDeps, chain: Chain, cursors: readonly [
     }))
     await recordUnknownCalls(deps, loaded, chain.settings.id, calls)
   }
-  return true
 }
 
 /** A lost version may have had other slots, so an event counts as a call unless both its slot and its receiver fit an unguarded write. */

@@ -23,6 +23,17 @@ interface DeliveryFilter {
   runs?: Hex[]
 }
 
+/** A delivery event with its transaction and block. */
+export type LoggedDelivery = DeliveryEvent & { hash: Hex; block: bigint }
+
+interface BlockSearch extends DeliveryFilter {
+  from: bigint
+  to: bigint
+  loop?: AbortSignal | undefined
+  /** Called after each request but the last, with its events and its last block. */
+  onProgress?: ((events: LoggedDelivery[], to: bigint) => Promise<void>) | undefined
+}
+
 /**
  * Lists an anchor’s delivery events of a period, oldest first, until one `isLast`. Returns null if no node can search that far.
  * @throws {Fault} `chain_unreachable` or `chain_refused` if a later attempt may succeed.
@@ -42,22 +53,21 @@ export async function searchDeliveries(
 /** Does the same for a range of blocks. That may take thousands of requests, so each counts as progress of `loop`. */
 export async function listDeliveries(
   chain: Chain,
-  { anchor, deployment, runs, from: first, to: last, loop }: DeliveryFilter & { from: bigint; to: bigint; loop?: AbortSignal | undefined },
+  { anchor, deployment, runs, from: first, to: last, loop, onProgress }: BlockSearch,
   isLast: (event: DeliveryEvent) => boolean = () => false,
 ) {
   const topics = [DELIVERY_SELECTORS, deployment, ...(runs ? [runs] : [])]
   const maxRequests = BigInt(Math.ceil(blocksIn(SEARCHED_HISTORY, chain.settings) / PUBLIC_RANGE))
-  const events: (DeliveryEvent & { hash: Hex; block: bigint })[] = []
+  const events: LoggedDelivery[] = []
   for (let [from, range] = [first, FIRST_RANGE]; from <= last; ) {
     markProgress(loop)
     const to = from + range - 1n < last ? from + range - 1n : last
+    const earlierCount = events.length
     try {
       for (const log of await chain.logs({ address: anchor, topics, from, to })) {
         const event = readDeliveryEvent(log)
         if (event) events.push({ ...event, hash: log.hash, block: log.block })
       }
-      if (events.some(isLast)) break
-      from = to + 1n
     } catch (error) {
       const { code, message } = Fault.from(error)
       if (isPrunedHistoryError({ message })) return null
@@ -68,6 +78,9 @@ export async function listDeliveries(
       if (code === 'chain_refused') return null
       throw error
     }
+    if (events.some(isLast)) break
+    if (to < last) await onProgress?.(events.slice(earlierCount), to)
+    from = to + 1n
   }
   return events
 }
