@@ -41,6 +41,7 @@ export async function scanEvm(deps: RuntimeDeps, chain: Chain, cursors: readonly
   const unseen = tip - overlapOn(chain)
   const ids = cursors.map(({ deploymentId }) => deploymentId)
   // A rate limit may stop every attempt at a long search, so the next one must continue. After a restore, calls are held instead.
+  // The cursors keep their time, which saves a request. A time that is too early only makes its readers more cautious.
   async function moveCursors(number: bigint) {
     if (number < final.number) await deps.store.moveCallScans(ids, chain.settings.id, { number, timeMs: start.timeMs })
   }
@@ -88,12 +89,14 @@ async function searchBlocks(
 ) {
   const { loop, loaded } = cursors[0]
   const filter = { anchor: anchorOf(loaded.terms, chain.settings), deployment: cursors.map(({ deploymentId }) => deploymentId) }
+  let recordedCount = 0
   async function onProgress(found: LoggedDelivery[], block: bigint) {
     await recordDeliveries(deps, chain, cursors, found)
+    recordedCount += found.length
     await saveProgress?.(block)
   }
   const events = await listDeliveries(chain, { ...filter, from, to, loop, onProgress: saveProgress && onProgress })
-  if (events) await recordDeliveries(deps, chain, cursors, events)
+  if (events) await recordDeliveries(deps, chain, cursors, events.slice(recordedCount))
   return events !== null
 }
 
