@@ -1,5 +1,5 @@
 import { type NodeInvitation, nodeNeedsSchema } from '@/app/_schemas'
-import { inSharedTransaction, sharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
+import { withTransactionLock } from '@/engine/adapters/prisma/shared-transaction'
 import { ownerKeyOf } from '@/engine/core'
 import type { Prisma } from '@/prisma/client/client'
 import { accessToken, tokenIdOf } from '../access/access-token'
@@ -28,13 +28,8 @@ export function toInvitation(row: InvitationRow, operators: readonly NonNullable
 }
 
 /** Runs a change in one transaction, and serializes it with the others, so that an invitation and a name are each taken only once. */
-export function withInvitationLock<Result>(change: () => Promise<Result>): Promise<Result> {
-  async function locked() {
-    await database().$executeRaw`select pg_advisory_xact_lock(hashtext('node_invitation'))`
-    return change()
-  }
-  return sharedTransaction() ? locked() : inSharedTransaction(database(), locked)
-}
+export const withInvitationLock = <Result>(change: () => Promise<Result>): Promise<Result> =>
+  withTransactionLock(database(), 'node_invitation', change)
 
 export const unusableInvitation = (detail: string, remedy = 'Ask the installation’s admin for a new invitation.'): Refusal =>
   new Refusal('node_invitation_invalid', detail, remedy)

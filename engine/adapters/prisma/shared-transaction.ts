@@ -39,6 +39,15 @@ export async function inSharedTransaction<Result>(db: PrismaClient, work: () => 
   return result
 }
 
+/** Runs `work` in the shared transaction, or in a new one, and holds the advisory lock `key` until that transaction ends. */
+export function withTransactionLock<Result>(db: PrismaClient, key: string, work: () => Promise<Result>): Promise<Result> {
+  async function locked() {
+    await db.$queryRaw`select pg_advisory_xact_lock(hashtextextended(${key}, 0))::text`
+    return work()
+  }
+  return sharedTransaction() ? locked() : inSharedTransaction(db, locked)
+}
+
 /** Calls `callback` once the enclosing `inSharedTransaction` has committed, or immediately if there is none. */
 export function afterCommit(callback: () => void): void {
   const scope = scopes.getStore()

@@ -16,6 +16,7 @@ import { createScanStore, type ScanStore } from './recovery/scan-store'
 import { toHex } from './rows'
 import { createSafeguardStore, type SafeguardStore } from './safeguards/safeguard-store'
 import { createSession } from './session'
+import { withTransactionLock } from './shared-transaction'
 import { openSql } from './sql'
 import { type AlertStore, createAlertStore } from './stores/alert-store'
 import { type ApproverKeyStore, createApproverKeyStore } from './stores/approver-key-store'
@@ -151,6 +152,8 @@ export interface Store
    * process ends.
    */
   tryLead(name: string): Promise<LeaderLock | null>
+  /** Runs `work` in one transaction, which other store methods join. Calls with the same `key` take turns across all processes. */
+  withLock<Result>(key: string, work: () => Promise<Result>): Promise<Result>
   /** Calls `onId` with the payload of each notification on a channel. Returns a function that stops listening. */
   listen(
     channel:
@@ -263,6 +266,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
       return Number(row?.n ?? 0n)
     },
     tryLead: createLeaderLocks(lockSession),
+    withLock: (key, work) => withTransactionLock(db, key, work),
     listen: listens ? createListener(listenSession) : async () => async () => {},
     join: () => joinEngines(databaseUrl),
     async notify(channel, id) {

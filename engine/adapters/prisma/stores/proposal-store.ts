@@ -13,7 +13,6 @@ import {
 } from '../../../protocol/deploy/act'
 import type { Database } from '../client'
 import { toHex } from '../rows'
-import { inSharedTransaction, sharedTransaction } from '../shared-transaction'
 
 const problemSchema = z.object({ code: z.string(), message: z.string(), remedy: z.string() })
 
@@ -47,8 +46,6 @@ export interface ActProposalRecord extends NewActProposal {
 
 /** Stores proposals. A trigger on `owner_act` keeps other acts, and their own once they are withdrawn, from using their nonces. */
 export interface ProposalStore {
-  /** Runs `work` in one transaction, which other store methods join. Calls with the same `key` take turns across all processes. */
-  withProposalLock<Result>(key: string, work: () => Promise<Result>): Promise<Result>
   /** Stores a proposal. `content` is JSON text with what else its act needs. */
   saveActProposal(proposal: NewActProposal, content: string): Promise<void>
   findActProposal(id: string): Promise<ActProposalRecord | null>
@@ -97,13 +94,6 @@ export function createProposalStore(db: Database): ProposalStore {
     }
   }
   return {
-    withProposalLock(key, work) {
-      const locked = async () => {
-        await db.$queryRaw`select pg_advisory_xact_lock(hashtextextended(${`proposal/${key}`}, 0))::text`
-        return work()
-      }
-      return sharedTransaction() ? locked() : inSharedTransaction(db, locked)
-    },
     async saveActProposal({ deployment, ...proposal }, content) {
       const { owner, nonce, expiryMs } = proposal.signed.act
       await db.proposal.createMany({ data: [{ ...proposal, deploymentId: deployment, ownerKey: owner, nonce, expiryMs, content }] })

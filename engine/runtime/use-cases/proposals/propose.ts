@@ -69,7 +69,7 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
   if (await store.act(act.owner, act.nonce)) throw actReplayedFault(act)
   const { termsAct, keyChanges, ...checked } = await checkProposed(deps, request)
 
-  return store.withProposalLock('new', async () => {
+  return store.withLock('proposal/new', async () => {
     const rivals = await listRivals()
     const same = rivals.find(isSame)
     if (same) return same.id
