@@ -6,7 +6,7 @@ import { explainUntrustedSigners, signersOfReport } from '../../protocol/attest/
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { isRereading } from '../../protocol/attest/rereading'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
-import { retriesEvent } from '../../protocol/chain-watch/event-retry'
+import { retriesEvent, TRIGGER_SLOT } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
 import { UNPAID_CALLS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
@@ -30,7 +30,7 @@ import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets, unknownChainFault } from '../runs/targets'
 import { drawOf } from '../signer-sets/state-proof'
 import { type ActDeps, actReplayedFault, checkName, notRunning, requireAuthorized } from './admit-act'
-import { chooseRetry } from './checks/choose-retry'
+import { chooseRetry, type RetryChoice } from './checks/choose-retry'
 import { planEventRetry } from './checks/plan-event-retry'
 import { planLateRun } from './checks/plan-late-run'
 import { planRereading } from './checks/plan-rereading'
@@ -56,7 +56,11 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   // A late run and a rereading follow the rules of the scheduled run that they replace.
   const scheduled = paysPayday(act) || rereads ? await versionStart(deps, id, version) : null
   const run = { ...retryRunOf(start, scheduled), act: signed, ...(!rereads && { retries: { run: act.run, slot: act.slot } }) }
-  const outcome = await deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
+  // Two equal calls that are retried at once would each miss the other, so retries take turns for that check and their start.
+  const outcome = await store.withLock(`retry/${id}`, async () => {
+    if (act.slot !== TRIGGER_SLOT) requireDeclaration(await chooseRetry(deps, { id, version }, act), act)
+    return deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
+  })
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'stale') return retryCall(deps, signed, act)
@@ -102,10 +106,16 @@ export async function planRetry(
     if (old) await deps.store.advance({ run: act.run, from: [old.run.status], wakeMs: atMs, atMs })
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
-  if (choice.warning && !act.unpaid) throw refused(choice.warning.reason, `${choice.warning.remedy} ${HOW_TO_DECLARE}`)
+  requireDeclaration(choice, act)
   await checkUnpaidSupport(deps, newest, act)
   await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
+}
+
+/** Refuses a call that has a warning, unless its owner declares it unpaid. */
+function requireDeclaration(choice: RetryChoice, { unpaid }: RetryAct): void {
+  const warning = choice.kind === 'sign_stored' && choice.warning
+  if (warning && !unpaid) throw refused(warning.reason, `${warning.remedy} ${HOW_TO_DECLARE}`)
 }
 
 /** Returns what the owner and the run’s events say about a call’s slot, which decides how the chain is asked about the call. */

@@ -29,6 +29,8 @@ export interface RecallStore {
   /** Stores a call with the time of its next check on chain, or with null if it needs none. */
   saveRecoveredCall(recovered: RecoveredCall, checkMs: number | null): Promise<void>
   recoveredCall(slot: Slot): Promise<RecoveredCall | null>
+  /** Returns a deployment’s recovered calls that have had an open item, because they were not delivered. */
+  undeliveredRecoveredCalls(deployment: Hex): Promise<(MadeCall & { slot: number })[]>
   /** Returns the calls whose check is due, the longest due first. */
   dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
   /**
@@ -88,6 +90,12 @@ export const createRecallStore = (db: Database): RecallStore => ({
   async recoveredCall({ run: runId, slot }) {
     const row = await db.recoveredCall.findUnique({ where: { runId_slot: { runId, slot } } })
     return row && parseCall(row)
+  },
+  async undeliveredRecoveredCalls(id) {
+    const rows = await db.$queryRaw`select call from recovered_call c where deployment_id = ${id}
+      and exists (select from open_item where run_id = c.run_id and slot = c.slot)`
+    const calls = callRowsSchema.parse(rows).map(parseCall)
+    return calls.map((recovered) => ({ ...madeCallOf(recovered), slot: recovered.call.report.slot }))
   },
   async dueRecoveredCalls(nowMs, take) {
     const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }

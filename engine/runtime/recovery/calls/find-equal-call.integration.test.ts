@@ -7,7 +7,7 @@ import { workOf } from '../../../protocol/settle/payload/work'
 import { pay, rowGraph } from '../../coordinator/queue.fixture'
 import { addressOf, idOf } from '../../testing/stand-ins.fixture'
 import { ANCHOR, CHAIN, openStoredDeployments, RECEIVER } from '../../testing/stored-deployments.fixture'
-import { findEqualCalls } from './find-equal-call'
+import { findEqualCalls, loadComparedCalls } from './find-equal-call'
 
 const { store, query, deploy, depsAt, addRun, addSettlement, addUnknownCalls } = await openStoredDeployments()
 const [DUE_MS, EQUAL_MS] = [1_000, 700]
@@ -22,14 +22,25 @@ async function setUp(own = PLAIN) {
     const signed = { signatures: [], signedAct: version.signedAct }
     return { chain: CHAIN, anchor: ANCHOR, payload, report, ...signed, run: { triggerKey: run, dueMs, input: '\0' }, kind: 'stateless' }
   }
-  const call = keptCallOf(await addRun(id, 'skipped', 0), own, DUE_MS)
-  await store.saveRecoveredCall({ call, isCounted: false }, null)
+  async function addRecovered(call, dueMs, hasItem) {
+    const run = await addRun(id)
+    await store.saveRecoveredCall({ call: keptCallOf(run, call, dueMs), isCounted: false }, null)
+    const openItems = hasItem ? [{ ...triggerItem({ reason: 'It has not been delivered.' }), kind: 'call', slot: 0 }] : []
+    await store.advance({ run, from: ['due'], to: 'skipped', endedMs: 0, atMs: 0, openItems })
+    return { run, slot: 0 }
+  }
+  async function findTimes(reports) {
+    const calls = await loadComparedCalls(depsAt({ nowMs: 0 }), id, reports)
+    const timesMs = await findEqualCalls(depsAt({ nowMs: 0 }), id, [...calls.values()])
+    return reports.map((one) => timesMs.get(calls.get(one)))
+  }
+  const report = await addRecovered(own, DUE_MS, true)
   return {
-    find: async () => (await findEqualCalls(depsAt({ nowMs: 0 }), id, [call])).get(call),
+    find: async () => (await findTimes([report]))[0],
     async findEach(payloads) {
-      const calls = payloads.map((payload, at) => keptCallOf(idOf(at), { receiver: RECEIVER, payload }, DUE_MS + at))
-      const timesMs = await findEqualCalls(depsAt({ nowMs: 0 }), id, calls)
-      return calls.map((one) => timesMs.get(one))
+      const reports = []
+      for (const payload of payloads) reports.push(await addRecovered({ receiver: RECEIVER, payload }, DUE_MS + reports.length, true))
+      return findTimes(reports)
     },
     async sent({ receiver, payload, timeMs = EQUAL_MS, ...result }) {
       const run = await addRun(id, 'settled', 0)
@@ -38,12 +49,7 @@ async function setUp(own = PLAIN) {
     },
     unknown: ({ delivered = true, ...other }) =>
       addUnknownCalls(id, { work: workOf({ chain: CHAIN, ...other }), timeMs: EQUAL_MS, status: 'recalled', delivered }),
-    async recovered({ hasItem, ...other }) {
-      const run = await addRun(id)
-      await store.saveRecoveredCall({ call: keptCallOf(run, other, EQUAL_MS), isCounted: false }, null)
-      const openItems = hasItem ? [{ ...triggerItem({ reason: 'It has not been delivered.' }), kind: 'call', slot: 0 }] : []
-      await store.advance({ run, from: ['due'], to: 'skipped', endedMs: 0, atMs: 0, openItems })
-    },
+    recovered: ({ hasItem, ...other }) => addRecovered(other, EQUAL_MS, hasItem),
     async retried({ hasEnded, receiver, payload }) {
       const run = await (hasEnded ? addRun(id, 'failed', 0) : addRun(id))
       const input = { chain: CHAIN, payload, report: { receiver } }

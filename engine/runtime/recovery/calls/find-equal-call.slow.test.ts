@@ -9,6 +9,7 @@ import { observeRun, tasksOf } from '../../member/drive.fixture'
 import { openAccount } from '../../relayer/open-account'
 import { createOwner } from '../../testing/installation.fixture'
 import { placeReceiver } from '../../testing/receivers.fixture'
+import { minerOf } from '../../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
 import { openHome, type TestBackup, type TestHome } from '../../use-cases/recovery/installations.fixture'
 import { findEqualCalls } from './find-equal-call'
@@ -18,6 +19,8 @@ const operators = testOperators('North', 'East', 'South', 'West')
 const owner = createOwner('equal calls', 'owner of orders')
 const base = await openCoordinator(undefined, { finalityLag: 3 })
 afterAll(() => base.close())
+
+const REVERTING = '0x5f5ffd'
 
 // The messages have no id, so one that is signed again starts another run.
 const graph = rowGraph(pay)
@@ -44,6 +47,11 @@ async function signWithoutSending(home: TestHome, run) {
   for (const task of await tasksOf(home.deps, run)) await home.deps.nodes.attest(task, agreement)
 }
 
+function declareUnpaid({ installation: { engine, owner: here } }: TestHome, id, run) {
+  const text = { version: 2, name: graph.name, address: owner.key }
+  return engine.act(here.sign({ ...here.act('run', id).act, action: 'retry', text, run, slot: 0, unpaid: true }))
+}
+
 test.each(['restored', 'original'])(
   'after two restores, the repeat of a message that the %s installation paid needs a declaration',
   async (payer) => {
@@ -67,8 +75,9 @@ test.each(['restored', 'original'])(
     await restored.finish()
     const [{ content }] = await base.nodeJournal.kept(queue.id, operators[0].address, 'call', 1)
     expect(content.report.run).toBe(repeat)
-    const equalTimesMs = await findEqualCalls(second.deps, queue.id, [content])
-    expect(equalTimesMs.get(content), 'the database’s own run shows the equal call').toBeGreaterThan(older.atMs - 1)
+    const call = { runId: repeat, chain: CHAIN, receiver: content.report.receiver, payload: content.payload, timeMs: content.run.dueMs }
+    const equalTimesMs = await findEqualCalls(second.deps, queue.id, [call])
+    expect(equalTimesMs.get(call), 'the database’s own run shows the equal call').toBeGreaterThan(older.atMs - 1)
     await base.pass(200_000)
     await base.installation.node.finalize()
     await poll(second)
@@ -81,10 +90,62 @@ test.each(['restored', 'original'])(
     expect(await queue.paid(receiver)).toEqual([1, 2])
     expect(refusal).toMatchObject({ code: 'retry_refused', message: expect.stringContaining('an equal call') })
 
-    const { engine, owner: here } = second.installation
-    const text = { version: 2, name: graph.name, address: owner.key }
-    await engine.act(here.sign({ ...here.act('run', queue.id).act, action: 'retry', text, run: repeat, slot: 0, unpaid: true }))
-    await restored.finish()
+    await declareUnpaid(second, queue.id, repeat).then(restored.finish)
     expect(await queue.paid(receiver)).toEqual([1, 2, 2])
   },
 )
+
+/** Returns a restored installation with an open item for each of `count` equal calls. The first is the database’s own if `hasOwnRun`. */
+async function restoreWithEqualItems(count: number, { hasOwnRun = false } = {}) {
+  const original = await open()
+  const { address: receiver } = await placeReceiver(base.installation, LOGGING)
+  const queue = await openQueue(original, graph, {
+    ...secondGeneration(operators),
+    targets: { out: [{ chain: CHAIN, contract: receiver }] },
+  })
+  await queue.send(1).then(queue.finish)
+  const runs = []
+  if (hasOwnRun) {
+    const miner = minerOf(base.installation.anvil.url)
+    await miner.setCode({ address: receiver, bytecode: REVERTING })
+    runs.push((await queue.send(2, { key: 'own' })).run)
+    await queue.finish()
+    await miner.setCode({ address: receiver, bytecode: LOGGING })
+  }
+  const backup = await original.backUp()
+  while (runs.length < count) {
+    const { run } = await queue.send(2, { key: `lost ${runs.length}` })
+    await signWithoutSending(original, run)
+    runs.push(run)
+  }
+
+  await base.pass(200_000)
+  await base.installation.node.finalize()
+  const home = await open(backup)
+  const restored = await openQueue(home, graph, {}, queue.id)
+  await restored.finish()
+  await reconcileCalls(home.deps)
+  for (const run of runs) expect(await home.deps.store.itemState(run, 0)).toMatchObject({ canRetry: true, closedAs: null })
+  return { home, restored, runs, paid: () => queue.paid(receiver) }
+}
+
+test('of five equal calls that are retried at once, one is signed again', async () => {
+  const { restored, runs, paid } = await restoreWithEqualItems(5)
+  const results = await Promise.allSettled(runs.map((run) => restored.retry(run, 0)))
+  await restored.finish()
+  expect(await paid()).toEqual([1, 2])
+  expect(results.flatMap(({ reason }) => reason?.message ?? [])).toEqual(Array(4).fill(expect.stringContaining('an equal call')))
+})
+
+test('the database’s own call needs a declaration once an equal recovered call has been signed again', async () => {
+  const { home, restored, runs, paid } = await restoreWithEqualItems(2, { hasOwnRun: true })
+  const [own, recovered] = runs
+  await restored.retry(recovered, 0).then(restored.finish)
+  const refusal = await restored.retry(own, 0).catch((error) => error)
+  await restored.finish()
+  expect(await paid()).toEqual([1, 2])
+  expect(refusal).toMatchObject({ code: 'retry_refused', message: expect.stringContaining('an equal call') })
+
+  await declareUnpaid(home, restored.id, own).then(restored.finish)
+  expect(await paid()).toEqual([1, 2, 2])
+})

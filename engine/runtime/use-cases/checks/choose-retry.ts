@@ -1,5 +1,5 @@
 // Decides whether the retry of a failed report reads its source again or signs its stored values. The decision needs only the run and its
-// workflow, so it also holds for items of earlier releases and for pruned runs. A recovered call is also compared with other runs’ calls.
+// workflow, so it also holds for items of earlier releases and for pruned runs. After a recovery, a call may also be compared with other runs’ calls.
 
 import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
@@ -12,7 +12,7 @@ import { triggerOf } from '../../../protocol/schedule/due'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { isListOfEveryRun, polledPaymentOf } from '../../../workflow/compile/polled-payment'
-import { findEqualCalls } from '../../recovery/calls/find-equal-call'
+import { findEqualCalls, loadComparedCalls } from '../../recovery/calls/find-equal-call'
 import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
@@ -47,16 +47,12 @@ export async function chooseRetry(deps: Deps, deployment: Deployment, report: Re
 }
 
 async function chooseRetries(deps: Deps, deployment: Deployment, reports: readonly ReportRef[]): Promise<RetryChoice[]> {
-  const chosen = await Promise.all(
-    reports.map(async (report) => {
-      const choice = await chooseBySource(deps, deployment, report)
-      const recovered = choice.kind === 'sign_stored' ? await deps.store.recoveredCall(report) : null
-      return { choice, call: recovered?.call.report.deployment === deployment.id ? recovered.call : undefined }
-    }),
-  )
-  const calls = chosen.flatMap(({ call }) => call ?? [])
-  const equalTimesMs = await findEqualCalls(deps, deployment.id, calls)
-  return chosen.map(({ choice, call }) => {
+  const chosen = await Promise.all(reports.map(async (report) => ({ report, choice: await chooseBySource(deps, deployment, report) })))
+  const signedAgain = chosen.flatMap(({ report, choice }) => (choice.kind === 'sign_stored' ? report : []))
+  const calls = await loadComparedCalls(deps, deployment.id, signedAgain)
+  const equalTimesMs = await findEqualCalls(deps, deployment.id, [...calls.values()])
+  return chosen.map(({ report, choice }) => {
+    const call = calls.get(report)
     const equalMs = call && equalTimesMs.get(call)
     if (equalMs === undefined) return choice
     const reason = `Another run has made or is making an equal call, from ${formatTime(equalMs)}.`
