@@ -61,6 +61,8 @@ export interface RecalledDeployment
   runAct: SignedAct | null
   /** The due time of a recent run, in Unix ms. It is up to a minute behind the last one. */
   lastRunMs: number | null
+  /** When the node first ran the deployment from the empty state after a transfer, although its owner had not asked for that state. */
+  emptyStartMs?: number
   /** The deployment’s account on each Substrate chain. */
   accounts: Record<string, DeploymentAccount>
   /** The newest state that a quorum has signed. Null if there is none, and in the result of an `OwnerRecallTask`. */
@@ -105,6 +107,7 @@ export interface RecoveryContent {
   call: KeptCall
   callLog: Pick<CallPage, 'sinceMs'>
   stateWriter: Hex
+  emptyStart: { atMs: number }
   /** The time of each of these three is its rank. */
   watermark: Pick<MemberTask, 'failedMs'>
   contact: null

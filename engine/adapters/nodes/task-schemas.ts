@@ -177,6 +177,7 @@ export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newes
   statusAct: signedActSchema.nullable(),
   runAct: signedActSchema.nullable(),
   lastRunMs: timeMs.nullable(),
+  emptyStartMs: timeMs.exactOptional(),
   accounts: z.record(z.string().max(64), deploymentAccountSchema),
   state: memberTask.shape.state.nullable(),
   proposals: z

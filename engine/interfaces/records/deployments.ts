@@ -111,8 +111,8 @@ export interface ActChange {
     recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
     /** The runs whose open items report what a transfer could not bring back. */
     lostWork?: readonly NewRun[]
-    /** For a deployment that is new here and has lost its state: the chains to search for its earlier calls, and from when. */
-    lostStateSearches?: readonly { chain: string; fromMs: number }[] | undefined
+    /** For a deployment that is new here and has lost its state: the chains to search for its earlier calls, from when, and the time of the loss. */
+    lostStateSearches?: readonly { chain: string; fromMs: number; stateLostMs: number }[] | undefined
     /** From when the scheduled times of a deployment that is new here may be unpaid. */
     paydaysFromMs?: number | undefined
     /** The block time from which a transferred deployment’s new chain cursor starts. */

@@ -3,6 +3,7 @@ import { vi } from 'vitest'
 import type { TypedValue } from '../../../bricks/kit/types/form-field'
 import { feedAbi } from '../../contracts/abi.gen'
 import type { DeploymentTerms, OwnerAct } from '../../protocol/deploy/act'
+import { lastingTermsOf } from '../../protocol/deploy/terms'
 import type { Graph } from '../../workflow/graph/graph'
 import { chainOf } from '../deps'
 import type { TestCoordinator } from '../member/coordinator.fixture'
@@ -94,7 +95,8 @@ export async function openQueue(coordinator: TestCoordinator, graph: Graph, term
       const { id: bundleId, text: bundleText } = bundleOf(next)
       const { act } = (await store.versions(id))[0]?.signedAct ?? {}
       if (!act || !('terms' in act)) throw new Error('The deployment has no terms.')
-      await engine.deploy({ signed: sign(owner.upgrade(id, { ...act.terms, ...change, bundleId }).act), bundleText, name: next.name })
+      const terms = { ...lastingTermsOf(act.terms), ...change, bundleId }
+      await engine.deploy({ signed: sign(owner.upgrade(id, terms).act), bundleText, name: next.name })
     },
     /** The values that a `LOGGING` receiver was called with, in order. */
     paid: async (address: Hex) => (await reader.getLogs({ address, fromBlock: 0n })).map(({ data }) => hexToNumber(slice(data, 4))),

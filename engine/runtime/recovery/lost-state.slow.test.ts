@@ -24,14 +24,18 @@ const ordersWithFeed = {
   wires: [...orders.wires, { from: { node: 'in', port: 'value' }, to: { node: 'feed', port: 'value' } }],
 }
 
-/** Has simulated workers pay `values`, and hands the deployment over to operators, who have yet to take over its state. */
-async function changeOver(values: number[], graph = orders, otherTargets = {}) {
+const onOperators = secondGeneration(OPERATORS)
+const carrying = { ...onOperators, carriesState: true }
+
+/** Has simulated workers pay `values`, and hands the deployment over to operators with `upgrades`. They have yet to take over its state. */
+async function changeOver(values: number[], { graph = orders, otherTargets = {}, upgrades = [carrying] } = {}) {
   const { address } = await placeReceiver(base.installation, LOGGING)
   const targets = { out: [{ chain: CHAIN, contract: address }], ...otherTargets }
   const queue = await openQueue(base, graph, { ...secondGeneration(), targets })
   for (const value of values) await queue.send(value).then(queue.finish)
-  await queue.upgrade(graph, { ...secondGeneration(OPERATORS), carriesState: true })
-  await vi.waitFor(() => base.installation.node?.finalize().then(() => handOver(base.deps, queue.id, 2)), { timeout: 40_000 })
+  for (const terms of upgrades) await queue.upgrade(graph, terms)
+  const handOverNewest = () => handOver(base.deps, queue.id, 1 + upgrades.length)
+  await vi.waitFor(() => base.installation.node?.finalize().then(handOverNewest), { timeout: 40_000 })
   return { id: queue.id, graph, address }
 }
 
@@ -39,10 +43,15 @@ async function changeOver(values: number[], graph = orders, otherTargets = {}) {
 const lost = await changeOver([1])
 const absentFromBackup = await changeOver([1])
 const unsearchable = await changeOver([1])
-const withFeed = await changeOver([1], ordersWithFeed, { feed: [{ chain: CHAIN, contract: 'feed' }] })
+const upgradedAgain = await changeOver([1], { upgrades: [carrying, onOperators] })
+const emptied = await changeOver([1], { upgrades: [{ ...onOperators, stateFrom: 0 }] })
+const lostTwice = await changeOver([1])
+const withFeed = await changeOver([1], { graph: ordersWithFeed, otherTargets: { feed: [{ chain: CHAIN, contract: 'feed' }] } })
 const unused = await changeOver([])
 const carried = await changeOver([1])
-for (const { address } of OPERATORS) await sendCopy(base.deps, carried.id, { address, features: [STATE_COPIES_FEATURE] })
+const carriedAndLostTwice = await changeOver([1])
+for (const { id } of [carried, carriedAndLostTwice])
+  for (const { address } of OPERATORS) await sendCopy(base.deps, id, { address, features: [STATE_COPIES_FEATURE] })
 
 /** Recovers a deployment on a new installation, or on one that is restored from `backup`. */
 async function recover({ id, graph, address }: typeof lost, backup?: TestBackup) {
@@ -73,6 +82,7 @@ async function backUpEmptyInstallation() {
 test.each([
   ['a new installation', lost, async () => undefined],
   ['a backup that lacks the deployment', absentFromBackup, backUpEmptyInstallation],
+  ['a new installation, after an upgrade that did not repeat carriesState,', upgradedAgain, async () => undefined],
 ])('a repeated message is not paid again if a recovery on %s finds no state', async (_, deployment, backUp) => {
   const job = await recover(deployment, await backUp())
   await job.send(1, { key: 'repeat' })
@@ -88,6 +98,31 @@ test.each([
     [1, 2],
     ['call_repeats', 'state_lost'],
   ])
+})
+
+test('a message from before the lost state is not paid again after a second recovery', async () => {
+  const first = await recover(lostTwice)
+  await first.scan().then(first.resume)
+  await first.send(2).then(first.finish)
+
+  const second = await recover(lostTwice)
+  await second.send(1, { key: 'repeat' })
+  const isHeldOrPaid = async () => (await second.step().then(second.fence)) !== undefined || (await second.paid()).length > 2
+  await expect.poll(isHeldOrPaid, { timeout: 30_000 }).toBe(true)
+  expect(await second.paid()).toEqual([1, 2])
+  await second.resume()
+  await second.send(3).then(second.finish)
+  expect(await second.paid()).toEqual([1, 2, 3])
+  expect(await second.causes()).toEqual(expect.arrayContaining(['call_repeats', 'state_lost']))
+})
+
+test('a second recovery holds no call if the operators had taken over the state', async () => {
+  const first = await recover(carriedAndLostTwice)
+  await first.send(2).then(first.finish)
+  const second = await recover(carriedAndLostTwice)
+  await second.scan()
+  await second.send(3).then(second.finish)
+  expect([await second.paid(), await second.causes()]).toEqual([[1, 2, 3], []])
 })
 
 test('calls are held if the chain cannot be searched for those of the lost state', async () => {
@@ -117,4 +152,10 @@ test.each([
   await job.send(1, { key: 'repeat' })
   await job.send(2).then(job.finish)
   expect([await job.paid(), await job.causes()]).toEqual([[1, 2], causes])
+})
+
+test('a state that its owner has emptied does not count as lost', async () => {
+  const job = await recover(emptied)
+  await job.scan()
+  expect(await job.causes()).not.toContain('state_lost')
 })

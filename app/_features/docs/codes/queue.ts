@@ -110,7 +110,7 @@ export const queueCodes: CodeGroup = {
     state_lost: {
       title: 'A recovery has lost the workflow’s state',
       cause:
-        'The deployment had changed from simulated workers to operators, who had not taken over its state yet. It now starts from the empty state.',
+        'The deployment had changed to operators who had not taken over its state yet. This recovery, or an earlier one, started it from the empty state.',
       remedy:
         'If a backup has the deployment, restore it and recover the deployment there. Otherwise, check what the workflow could repeat, and resume its calls if they are on hold.',
     },

@@ -70,8 +70,8 @@ async function applyIn(
     await tx.payday.create({
       data: { deploymentId: deployment.id, version: 1, fromMs: deployment.paydaysFromMs, untilMs: atMs, cause: 'transfer' },
     })
-  for (const { chain, fromMs } of deployment.lostStateSearches ?? [])
-    await tx.callScan.create({ data: { deploymentId: deployment.id, chain, version: 1, timeMs: fromMs, searchedMs: 0, stateLostMs: atMs } })
+  for (const { chain, fromMs, stateLostMs } of deployment.lostStateSearches ?? [])
+    await tx.callScan.create({ data: { deploymentId: deployment.id, chain, version: 1, timeMs: fromMs, searchedMs: 0, stateLostMs } })
   for (const run of deployment.lostWork ?? []) await createRunIn(tx, run)
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }

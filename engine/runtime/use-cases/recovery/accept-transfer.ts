@@ -91,7 +91,7 @@ export async function applyTransfer(
   const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
   const place = (what: string) => ({ deployment: id, version: n, name: `recovered/${what}/${signed.act.move}`, atMs })
   const copies = responses.results.flatMap(({ deployments }) => deployments.find((one) => one.deployment.id === id) ?? [])
-  const lostState = existing ? null : await findLostState(deps, { bundle, terms }, copies, place('state'))
+  const lostState = existing ? null : await findLostState(deps, { bundle, terms, deployment }, copies, place('state'))
   const isApplied = await commitAct(deps, {
     signed,
     atMs,
