@@ -153,7 +153,7 @@ export interface Store
    */
   tryLead(name: string): Promise<LeaderLock | null>
   /** Runs `work` in one transaction, which other store methods join. Calls with the same `key` take turns across all processes. */
-  withLock<Result>(key: string, work: () => Promise<Result>): Promise<Result>
+  withTransactionLock<Result>(key: string, work: () => Promise<Result>): Promise<Result>
   /** Calls `onId` with the payload of each notification on a channel. Returns a function that stops listening. */
   listen(
     channel:
@@ -266,7 +266,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
       return Number(row?.n ?? 0n)
     },
     tryLead: createLeaderLocks(lockSession),
-    withLock: (key, work) => withTransactionLock(db, key, work),
+    withTransactionLock: (key, work) => withTransactionLock(db, key, work),
     listen: listens ? createListener(listenSession) : async () => async () => {},
     join: () => joinEngines(databaseUrl),
     async notify(channel, id) {

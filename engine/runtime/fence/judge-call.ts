@@ -4,7 +4,7 @@ import { type Fence, letsCopiedIdsPass } from './read-fence'
 import { ANY_SLOT } from './record-calls'
 
 /** A sender’s message counts as a possible repeat for this long after the owner has resumed calls. */
-const REPEAT_WINDOW_MS = 7 * 86_400_000
+export const REPEAT_WINDOW_MS = 7 * 86_400_000
 
 /** What decides whether a call may be made. */
 export interface CallFacts {

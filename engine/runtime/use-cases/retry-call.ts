@@ -57,7 +57,7 @@ export async function retryCall(deps: ActDeps, signed: SignedAct, act: RetryAct)
   const scheduled = paysPayday(act) || rereads ? await versionStart(deps, id, version) : null
   const run = { ...retryRunOf(start, scheduled), act: signed, ...(!rereads && { retries: { run: act.run, slot: act.slot } }) }
   // Two equal calls that are retried at once would each miss the other, so retries take turns for that check and their start.
-  const outcome = await store.withLock(`retry/${id}`, async () => {
+  const outcome = await store.withTransactionLock(`retry/${id}`, async () => {
     if (act.slot !== TRIGGER_SLOT) requireDeclaration(await chooseRetry(deps, { id, version }, act), act)
     return deps.runs.count(act, atMs, (limits) => store.pressRun(run, actMessage(act), limits))
   })

@@ -29,8 +29,8 @@ export interface RecallStore {
   /** Stores a call with the time of its next check on chain, or with null if it needs none. */
   saveRecoveredCall(recovered: RecoveredCall, checkMs: number | null): Promise<void>
   recoveredCall(slot: Slot): Promise<RecoveredCall | null>
-  /** Returns a deployment’s recovered calls that have had an open item, because they were not delivered. */
-  undeliveredRecoveredCalls(deployment: Hex): Promise<(MadeCall & { slot: number })[]>
+  /** Returns a deployment’s recovered calls that have had an open item, because they were not delivered. `closedMs` is the item’s. */
+  undeliveredRecoveredCalls(deployment: Hex): Promise<(MadeCall & { slot: number; closedMs: number | null })[]>
   /** Returns the calls whose check is due, the longest due first. */
   dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
   /**
@@ -40,9 +40,9 @@ export interface RecallStore {
   madeCallsEndingWith(deployment: Hex, endings: readonly string[]): Promise<MadeCall[]>
   /**
    * Returns the runs whose calls may be made without a stored transaction: for each of `timesMs`, the `limit` closest to it.
-   * They are being sent, or someone else has delivered one of their calls.
+   * They are being sent, someone else has delivered one of their calls, or a failed call’s report is still valid at `nowMs`.
    */
-  runsWithUnstoredCalls(deployment: Hex, timesMs: readonly number[], limit: number): Promise<Hex[]>
+  runsWithUnstoredCalls(deployment: Hex, timesMs: readonly number[], limit: number, nowMs: number): Promise<Hex[]>
   /** Creates `run` unless it exists, and opens its item. An item that its owner has closed stays closed. */
   openRecoveredItem(run: NewRun, item: NewOpenItem): Promise<void>
   /** Removes an item if it is open, so that it can be opened again after a reorg. */
@@ -67,6 +67,7 @@ const madeCallOf = ({ call: { chain, payload, report, run } }: RecoveredCall): M
   timeMs: run.dueMs,
 })
 const callRowsSchema = z.array(z.object({ call: z.string() }))
+const itemCallRowsSchema = z.array(z.object({ call: z.string(), slot: z.int(), closedMs: z.number().nullable() }))
 const idsSchema = z.array(z.object({ id: hex }))
 const timesSchema = z.array(z.object({ ms: z.number() }))
 
@@ -92,10 +93,9 @@ export const createRecallStore = (db: Database): RecallStore => ({
     return row && parseCall(row)
   },
   async undeliveredRecoveredCalls(id) {
-    const rows = await db.$queryRaw`select call from recovered_call c where deployment_id = ${id}
-      and exists (select from open_item where run_id = c.run_id and slot = c.slot)`
-    const calls = callRowsSchema.parse(rows).map(parseCall)
-    return calls.map((recovered) => ({ ...madeCallOf(recovered), slot: recovered.call.report.slot }))
+    const rows = await db.$queryRaw`select call, slot, closed_ms::float8 as "closedMs"
+      from recovered_call c join open_item using (run_id, slot) where c.deployment_id = ${id}`
+    return itemCallRowsSchema.parse(rows).map(({ call, ...item }) => ({ ...madeCallOf(parseCall({ call })), ...item }))
   },
   async dueRecoveredCalls(nowMs, take) {
     const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }
@@ -117,11 +117,12 @@ export const createRecallStore = (db: Database): RecallStore => ({
       and not exists (select from open_item where run_id = c.run_id and slot = c.slot)`
     return [...z.array(madeCallSchema).parse(own), ...callRowsSchema.parse(recovered).map(parseCall).map(madeCallOf)]
   },
-  async runsWithUnstoredCalls(id, timesMs, limit) {
+  async runsWithUnstoredCalls(id, timesMs, limit, nowMs) {
     const rows = await db.$queryRaw`with unstored as materialized (
         select id, due_ms from run r where deployment_id = ${id} and prepared is not null
           and (status = 'settling' or exists (select from event where run_id = r.id and type = 'settlement.skipped'
-            and data->'isRelayed' is not null and data->'feedReport' is null)))
+            and data->'isRelayed' is not null and data->'feedReport' is null)
+            or exists (select from open_item where run_id = r.id and kind = 'call' and valid_until_ms >= ${nowMs})))
       select distinct closest.id from unnest(${timesMs}::bigint[]) time_ms,
         lateral (select id from unstored order by abs(due_ms - time_ms), id limit ${limit}) closest`
     return idsSchema.parse(rows).map((run) => run.id)

@@ -87,15 +87,7 @@ export async function keepRun(task: MemberTask, verified: VerifiedTask, deps: No
     keep(task, 'run', { rank: [Math.floor(run.dueMs / MINUTE_MS), 0], content: { dueMs: run.dueMs } }, deps),
     run.act && keep(task, 'runAct', { rank: [run.act.act.nonce, 0], content: run.act }, deps),
     keepState(task, state, deps),
-    keepEmptyStart(task, verified, deps),
   ])
-}
-
-/** Records that a transfer may have lost the state. Only nodes can tell that to a later installation, if this one is lost too. */
-async function keepEmptyStart(task: MemberTask, verified: VerifiedTask, deps: NodeDeps): Promise<void> {
-  const { state, terms, catalogue } = verified
-  if (!task.deployment.transfer || state.proof || terms.stateFrom === 0 || policyOfVersion(catalogue, verified).state === 'none') return
-  await keep(task, 'emptyStart', { rank: [0, 0], content: { atMs: Math.floor(deps.clock.nowMs()) } }, deps)
 }
 
 /** Keeps a state that the state log has accepted. The empty state needs no record. */

@@ -2,9 +2,10 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { UNPAID_CALLS } from '../../../protocol/deploy/features'
 import { PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../../protocol/deploy/node-features'
 import { CHAIN, LOGGING, openQueue, pay, rowGraph } from '../../coordinator/queue.fixture'
+import { openQueueSuite } from '../../coordinator/queue-suite.fixture'
 import { chainOf } from '../../deps'
+import { REPEAT_WINDOW_MS } from '../../fence/judge-call'
 import { scanCalls } from '../../fence/scan-loop'
-import { openCoordinator } from '../../member/coordinator.fixture'
 import { observeRun, tasksOf } from '../../member/drive.fixture'
 import { openAccount } from '../../relayer/open-account'
 import { createOwner } from '../../testing/installation.fixture'
@@ -12,12 +13,12 @@ import { placeReceiver } from '../../testing/receivers.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
 import { openHome, type TestBackup, type TestHome } from '../../use-cases/recovery/installations.fixture'
-import { findEqualCalls } from './find-equal-call'
+import { findEqualCalls, loadComparedCalls } from './find-equal-call'
 import { reconcileCalls } from './recall-loop'
 
 const operators = testOperators('North', 'East', 'South', 'West')
 const owner = createOwner('equal calls', 'owner of orders')
-const base = await openCoordinator(undefined, { finalityLag: 3 })
+const { coordinator: base, query } = await openQueueSuite(undefined, { finalityLag: 3 })
 afterAll(() => base.close())
 
 const REVERTING = '0x5f5ffd'
@@ -95,6 +96,16 @@ test.each(['restored', 'original'])(
   },
 )
 
+/** Sends a message whose call reverts, and returns its run. */
+async function sendReverting(queue, address) {
+  const miner = minerOf(base.installation.anvil.url)
+  await miner.setCode({ address, bytecode: REVERTING })
+  const { run } = await queue.send(2, { key: 'own' })
+  await queue.finish()
+  await miner.setCode({ address, bytecode: LOGGING })
+  return run
+}
+
 /** Returns a restored installation with an open item for each of `count` equal calls. The first is the database’s own if `hasOwnRun`. */
 async function restoreWithEqualItems(count: number, { hasOwnRun = false } = {}) {
   const original = await open()
@@ -104,14 +115,7 @@ async function restoreWithEqualItems(count: number, { hasOwnRun = false } = {}) 
     targets: { out: [{ chain: CHAIN, contract: receiver }] },
   })
   await queue.send(1).then(queue.finish)
-  const runs = []
-  if (hasOwnRun) {
-    const miner = minerOf(base.installation.anvil.url)
-    await miner.setCode({ address: receiver, bytecode: REVERTING })
-    runs.push((await queue.send(2, { key: 'own' })).run)
-    await queue.finish()
-    await miner.setCode({ address: receiver, bytecode: LOGGING })
-  }
+  const runs = hasOwnRun ? [await sendReverting(queue, receiver)] : []
   const backup = await original.backUp()
   while (runs.length < count) {
     const { run } = await queue.send(2, { key: `lost ${runs.length}` })
@@ -126,7 +130,7 @@ async function restoreWithEqualItems(count: number, { hasOwnRun = false } = {}) 
   await restored.finish()
   await reconcileCalls(home.deps)
   for (const run of runs) expect(await home.deps.store.itemState(run, 0)).toMatchObject({ canRetry: true, closedAs: null })
-  return { home, restored, runs, paid: () => queue.paid(receiver) }
+  return { home, restored, receiver, runs, paid: () => queue.paid(receiver) }
 }
 
 test('of five equal calls that are retried at once, one is signed again', async () => {
@@ -148,4 +152,26 @@ test('the database’s own call needs a declaration once an equal recovered call
 
   await declareUnpaid(home, restored.id, own).then(restored.finish)
   expect(await paid()).toEqual([1, 2, 2])
+})
+
+test('a recovered call needs a declaration while the report of an equal call that reverted can still be delivered', async () => {
+  const { home, restored, receiver, runs } = await restoreWithEqualItems(1)
+  const recovered = { run: runs[0], slot: 0 }
+  const findWarning = async () => (await home.installation.engine.chooseRetry(restored.id, recovered)).warning?.reason
+  await sendReverting(restored, receiver)
+  expect(await findWarning()).toContain('an equal call')
+  await base.pass(200_000)
+  expect(await findWarning()).toBeUndefined()
+})
+
+test('a failed call from more than seven days after a recovered one was closed is new work', async () => {
+  const { home, restored, receiver, runs } = await restoreWithEqualItems(1)
+  await restored.retry(runs[0], 0).then(restored.finish)
+  const later = { run: await sendReverting(restored, receiver), slot: 0 }
+  const { dueMs } = await home.deps.store.run(later.run)
+  async function isComparedIfClosed(earlierMs) {
+    await query('update open_item set closed_ms = $2 where run_id = $1', [runs[0], dueMs - earlierMs], home)
+    return (await loadComparedCalls(home.deps, restored.id, [later])).has(later)
+  }
+  expect([await isComparedIfClosed(REPEAT_WINDOW_MS), await isComparedIfClosed(REPEAT_WINDOW_MS + 1)]).toEqual([true, false])
 })

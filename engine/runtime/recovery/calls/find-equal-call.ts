@@ -7,10 +7,11 @@ import { workOf } from '../../../protocol/settle/payload/work'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { findBrick } from '../../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../../deps'
+import { REPEAT_WINDOW_MS } from '../../fence/judge-call'
 import { isPrepared, withVersion } from '../../runs/load'
 import { outcomeOf } from '../../runs/outcome'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
+type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'clock'>
 type Report = { run: Hex; slot: number }
 type SlotCall = MadeCall & { slot: number }
 
@@ -22,17 +23,20 @@ const MAX_EVALUATED_RUNS = 100
 /**
  * Returns the calls of those reports that must be compared: they have the values of a recovered call that was not delivered, and the chain
  * checks no id of theirs. This database’s own calls count too, because the owner may sign the recovered one again first, or retry a retry.
+ * Those from long after the recovered call’s item has closed are new work, such as next month’s payment.
  */
 export async function loadComparedCalls(deps: Deps, deployment: Hex, reports: readonly Report[]): Promise<Map<Report, MadeCall>> {
   const compared = new Map<Report, MadeCall>()
   if (reports.length === 0) return compared
   const recovered = (await deps.store.undeliveredRecoveredCalls(deployment)).filter((call) => !isKeyed(batchOf(call)))
   if (recovered.length === 0) return compared
-  const works = new Set(recovered.map(workOf))
+  const originals = recovered.map((call) => ({ work: workOf(call), untilMs: (call.closedMs ?? Infinity) + REPEAT_WINDOW_MS }))
   for (const report of reports) {
     const isOfReport = ({ runId, slot }: SlotCall) => runId === report.run && slot === report.slot
     const call = recovered.find(isOfReport) ?? (await evaluateCalls(deps, report.run)).find(isOfReport)
-    if (call && works.has(workOf(call))) compared.set(report, call)
+    if (!call) continue
+    const work = workOf(call)
+    if (originals.some((one) => one.work === work && call.timeMs <= one.untilMs)) compared.set(report, call)
   }
   return compared
 }
@@ -62,7 +66,7 @@ async function listCandidates(deps: Deps, deployment: Hex, calls: readonly MadeC
   const dueTimesMs = calls.map(({ timeMs }) => timeMs)
   const [candidates, runs] = await Promise.all([
     deps.store.madeCallsEndingWith(deployment, [...endings]),
-    deps.store.runsWithUnstoredCalls(deployment, dueTimesMs, MAX_EVALUATED_RUNS),
+    deps.store.runsWithUnstoredCalls(deployment, dueTimesMs, MAX_EVALUATED_RUNS, deps.clock.nowMs()),
   ])
   for (const run of runs) candidates.push(...(await evaluateCalls(deps, run)))
   return candidates

@@ -17,7 +17,7 @@ import { namedWritesOf } from '../../runs/call-origin'
 import { type LoadedVersion, loadVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
 
-type Deps = Pick<CaseDeps, 'store' | 'catalogue'>
+type Deps = Pick<CaseDeps, 'store' | 'catalogue' | 'clock'>
 
 /** A report, by its run and its slot. */
 export interface ReportRef {

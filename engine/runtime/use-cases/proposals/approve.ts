@@ -46,7 +46,7 @@ export async function verifyApproval({ signed, approvers }: ActProposalRecord, a
 
 /** Stores a verified approval, unless its approver has approved before. @throws {Fault} `proposal_ended`. */
 export const storeApproval = (deps: StoreDeps, id: string, approval: Approval, onStep: OnProposalStep): Promise<void> =>
-  deps.store.withLock(`proposal/${id}`, async () => {
+  deps.store.withTransactionLock(`proposal/${id}`, async () => {
     const record = await requireProposal(deps, id)
     const status = statusOf(record, deps.clock.nowMs())
     // An approval that arrives just after the last one needed is no mistake.
@@ -60,7 +60,7 @@ export const storeApproval = (deps: StoreDeps, id: string, approval: Approval, o
 export async function applyIfApproved(deps: StoreDeps, id: string, apply: ApplyAct, onStep: OnProposalStep): Promise<void> {
   const { store, clock } = deps
   try {
-    await store.withLock(`proposal/${id}`, async () => {
+    await store.withTransactionLock(`proposal/${id}`, async () => {
       const record = await requireProposal(deps, id)
       if (statusOf(record, clock.nowMs()) !== 'approved' || record.signed.act.action === 'transfer') return
       const signed = { ...record.signed, approvals: record.approvals }
@@ -75,7 +75,7 @@ export async function applyIfApproved(deps: StoreDeps, id: string, apply: ApplyA
 
 /** Withdraws a proposal, and deletes its workflow. Its nonce stays reserved until it expires, so its act cannot be sent again. @throws {Fault} `proposal_unknown`, `proposal_ended`. */
 export const withdraw = (deps: StoreDeps, id: string): Promise<void> =>
-  deps.store.withLock(`proposal/${id}`, async () => {
+  deps.store.withTransactionLock(`proposal/${id}`, async () => {
     const nowMs = deps.clock.nowMs()
     const status = statusOf(await requireProposal(deps, id), nowMs)
     if (status === 'applied') throw endedFault(status)

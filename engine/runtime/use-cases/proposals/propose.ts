@@ -69,7 +69,7 @@ export async function propose(deps: ProposalDeps, request: ProposalRequest): Pro
   if (await store.act(act.owner, act.nonce)) throw actReplayedFault(act)
   const { termsAct, keyChanges, ...checked } = await checkProposed(deps, request)
 
-  return store.withLock('proposal/new', async () => {
+  return store.withTransactionLock('proposal/new', async () => {
     const rivals = await listRivals()
     const same = rivals.find(isSame)
     if (same) return same.id
