@@ -29,6 +29,8 @@ export interface DeploymentRecallTask
   /** With the bundle, for a node that has the feature `state-copies`: what it would otherwise learn from the next run. */
   state?: StateProof
   accounts?: Record<string, DeploymentAccount>
+  /** With the bundle: when a recovery lost the state of earlier workers. Only nodes can tell that to the next installation. */
+  stateLostMs?: number
   /** Asks for a page of calls instead of the state. `before` is the `next` of the previous page. */
   calls?: { before?: RecordRank }
   /** Asks for the node’s signature of an expired call instead of the state. */
@@ -61,8 +63,8 @@ export interface RecalledDeployment
   runAct: SignedAct | null
   /** The due time of a recent run, in Unix ms. It is up to a minute behind the last one. */
   lastRunMs: number | null
-  /** When the node first ran the deployment from the empty state after a transfer, although its owner had not asked for that state. */
-  emptyStartMs?: number
+  /** The newest `stateLostMs` that the node was sent. */
+  stateLostMs?: number
   /** The deployment’s account on each Substrate chain. */
   accounts: Record<string, DeploymentAccount>
   /** The newest state that a quorum has signed. Null if there is none, and in the result of an `OwnerRecallTask`. */
@@ -107,8 +109,8 @@ export interface RecoveryContent {
   call: KeptCall
   callLog: Pick<CallPage, 'sinceMs'>
   stateWriter: Hex
-  emptyStart: { atMs: number }
-  /** The time of each of these three is its rank. */
+  /** The time of each of these four is its rank. */
+  stateLoss: null
   watermark: Pick<MemberTask, 'failedMs'>
   contact: null
   outage: { startedMs: number }

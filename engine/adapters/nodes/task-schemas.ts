@@ -160,6 +160,7 @@ const recallTask: z.ZodType<RecallTask> = z.union([
     ciphertexts,
     watermarkMs,
     failedMs,
+    stateLostMs: timeMs.exactOptional(),
     calls: z.object({ before: rankSchema.exactOptional() }).exactOptional(),
     countersign: keptCallSchema.exactOptional(),
     carry: memberTask.shape.state.pick({ version: true, values: true }).extend({ signedAct: memberTask.shape.signedAct }).exactOptional(),
@@ -177,7 +178,7 @@ export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newes
   statusAct: signedActSchema.nullable(),
   runAct: signedActSchema.nullable(),
   lastRunMs: timeMs.nullable(),
-  emptyStartMs: timeMs.exactOptional(),
+  stateLostMs: timeMs.exactOptional(),
   accounts: z.record(z.string().max(64), deploymentAccountSchema),
   state: memberTask.shape.state.nullable(),
   proposals: z

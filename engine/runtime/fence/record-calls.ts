@@ -15,6 +15,7 @@ import { isPrepared, type LoadedVersion, loadVersion, withVersion } from '../run
 import { outcomeOf } from '../runs/outcome'
 import { describeCall } from './describe-call'
 import { isPaidByCopiedIds, retryIdsOf } from './guarded-calls'
+import { readStateLostMs } from './scan-cursor'
 import { skipUsedNonces } from './skip-used-nonces'
 
 /** The slot of a call on a Substrate chain, which shows only its run. */
@@ -121,7 +122,7 @@ async function loadRecallRule(deps: RuntimeDeps, loaded: LoadedVersion) {
  * may lack their state. A version that was recovered from the nodes dates from its recovery, because the time of the change is lost.
  */
 async function loadSimulatedUntilMs(deps: RuntimeDeps, { deployment, version: newest }: LoadedVersion): Promise<number> {
-  const stateLostMs = (await deps.store.callScans([deployment.id])).find((scan) => scan.stateLostMs !== null)?.stateLostMs
+  const stateLostMs = await readStateLostMs(deps, deployment.id)
   // Their terms were lost with their state, so their reports may have had the longest validity.
   if (stateLostMs) return stateLostMs + DAY_MS + RESTORE_SKEW_MS
   // No call is excluded if the first version already has operators.

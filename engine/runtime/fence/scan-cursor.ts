@@ -1,3 +1,4 @@
+import type { Hex } from 'viem'
 import type { CallScan } from '../../adapters/prisma/store'
 import { RESTORE_SKEW_MS } from '../../protocol/health/restore-skew'
 import type { RuntimeDeps } from '../deps'
@@ -25,6 +26,11 @@ export async function openCursors(
   if (!isCurrent) await store.openCallScans(deploymentId, n, chains)
   const scans = isCurrent ? stored : await store.callScans([deploymentId])
   return scans.filter(({ chain }) => chains.includes(chain)).map((scan) => ({ ...scan, loaded }))
+}
+
+/** Returns when a recovery lost the state of the workers before a deployment’s operators, or null. */
+export async function readStateLostMs({ store }: Pick<RuntimeDeps, 'store'>, deployment: Hex): Promise<number | null> {
+  return (await store.callScans([deployment])).find(({ stateLostMs }) => stateLostMs !== null)?.stateLostMs ?? null
 }
 
 /** Returns the period of the restores that a cursor has not been searched for, if there are any. A lost state counts as one. */

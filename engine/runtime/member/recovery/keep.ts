@@ -53,6 +53,10 @@ export async function keepVersion(task: VersionTask, deps: NodeDeps): Promise<vo
   ])
 }
 
+/** Keeps the time at which a recovery lost a deployment’s state, so that a later recovery searches for the same calls. */
+export const keepStateLoss = (task: Pick<MemberTask, 'deployment'>, lostMs: number, deps: NodeDeps): Promise<void> =>
+  keep(task, 'stateLoss', { rank: [Math.min(lostMs, Math.floor(deps.clock.nowMs())), 0], content: null }, deps)
+
 /** Keeps the ciphertexts for all operators, if they are those that the terms name. One node can then return them. */
 async function keepSeals(task: VersionTask, deps: NodeDeps): Promise<void> {
   const { act } = task.signedAct

@@ -65,7 +65,7 @@ async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Pro
 async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployment | undefined> {
   const { journal } = deps
   const { address } = deps.node.signer
-  const [[version], newestAct, statusAct, transfer, [runAct], [run], accounts, [seals], [watermark], [emptyStart]] = await Promise.all([
+  const [[version], newestAct, statusAct, transfer, [runAct], [run], accounts, [seals], [watermark], [stateLoss]] = await Promise.all([
     journal.kept(id, address, 'version', 1),
     journal.newestAct(id, address),
     journal.newestAct(id, address, ['pause', 'resume', 'transfer']),
@@ -75,7 +75,7 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     journal.kept(id, address, 'account', MAX_RECORDS),
     journal.kept(id, address, 'seals', 1),
     journal.kept(id, address, 'watermark', 1),
-    journal.kept(id, address, 'emptyStart', 1),
+    journal.kept(id, address, 'stateLoss', 1),
   ])
   if (!version || !newestAct) return undefined
   return {
@@ -86,7 +86,7 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     ...(seals && { ciphertexts: seals.content }),
     ...(watermark && { watermarkMs: watermark.rank[0], ...watermark.content }),
     ...((await mayHaveMissedActs(id, deps)) && { mayHaveMissedActs: true }),
-    ...(emptyStart && { emptyStartMs: emptyStart.content.atMs }),
+    ...(stateLoss && { stateLostMs: stateLoss.rank[0] }),
     runAct: runAct?.content ?? null,
     lastRunMs: run?.content.dueMs ?? null,
     accounts: Object.fromEntries(accounts.toReversed().map(({ name, content }) => [name, content])),

@@ -10,7 +10,7 @@ import { registeredSet } from '../../signer-sets/registered-sets'
 import type { CaseDeps } from '../deps'
 
 type Version = Pick<LoadedVersion, 'bundle' | 'terms'> & { deployment: Pick<LoadedVersion['deployment'], 'founders'> }
-type Copy = Pick<RecalledDeployment, 'state' | 'lastRunMs' | 'emptyStartMs'>
+type Copy = Pick<RecalledDeployment, 'state' | 'lastRunMs' | 'stateLostMs'>
 
 /** The open item of a lost state, and the searches for the calls that only this state knew. */
 interface LostState {
@@ -21,7 +21,7 @@ interface LostState {
 const CALLS_WAIT = 'If those workers made calls, further calls wait until you resume them.'
 const LOST_NOW = {
   code: 'state_lost',
-  reason: `The workflow starts from the empty state, because its operators had not taken over the state of the earlier workers. ${CALLS_WAIT}`,
+  reason: `The workflow may start from the empty state, because too few of its operators had taken over the state of the earlier workers. ${CALLS_WAIT}`,
   remedy:
     'If a backup has the deployment, restore it and recover the deployment there before it runs here. Otherwise, check what the workflow could repeat, and then dismiss this item.',
 }
@@ -59,17 +59,17 @@ export function findStateLoss(
   copies: readonly Copy[],
   nowMs: number,
 ): { atMs: number; isEarlier: boolean } | null {
-  // An upgrade need not repeat `carriesState`, but the founders still show that other workers came first.
-  const hadOtherWorkers = terms.carriesState || (operatorsOf(terms) ?? []).some(({ address }) => !founders.includes(address))
-  if (!hadOtherWorkers || terms.stateFrom === 0) return null
+  if (terms.stateFrom === 0) return null
   const { f } = quorumOfTerms(terms)
+  // An upgrade need not repeat `carriesState`, but the founders still show that other workers came first.
+  const foundingOperators = (operatorsOf(terms) ?? []).filter(({ address }) => founders.includes(address))
+  const hadOtherWorkers = terms.carriesState || foundingOperators.length <= f
   // Operators take over a state before their first run, so a run without one shows that there was none.
   const started = copies.filter(({ state, lastRunMs }) => state !== null || lastRunMs !== null)
-  if (started.length <= f) return { atMs: nowMs, isEarlier: false }
-  const emptyStarts = copies.flatMap(({ emptyStartMs }) => emptyStartMs ?? [])
-  if (emptyStarts.length <= f) return null
-  // No signature covers these times, and a later one only makes more calls count as unknown.
-  return { atMs: Math.min(Math.max(...emptyStarts), nowMs), isEarlier: true }
+  if (hadOtherWorkers && started.length <= f) return { atMs: nowMs, isEarlier: false }
+  // No signature covers these times, so the latest ones are skipped, as many as nodes may lie.
+  const earlierMs = copies.flatMap(({ stateLostMs }) => stateLostMs ?? []).sort((a, b) => b - a)[f]
+  return earlierMs === undefined ? null : { atMs: earlierMs, isEarlier: true }
 }
 
 /** Returns a time before a deployment’s first call on a chain. A search on a Substrate chain ends by itself at the account’s first run. */
