@@ -15,7 +15,10 @@ const SYMBOL_UNITS: Readonly<Record<string, string>> = { '€': 'EUR', '£': 'GB
 const MONEY_NAME = /price|balance|amount|amt|total|reserve|supply|available/
 /** An id, a code or a count has no unit, whatever the fields beside it state. */
 const UNITLESS_NAME = /\b(?:ids?|code|zip|ref|reference|nonce|sequence|version|count)$|\w (?:number|num|no|nr)$|^(?:number of|num) /
-const CURRENCY = /(?<!\bper )\b(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)\b/
+const CURRENCIES = '(?:usd|eur|gbp|jpy|chf|cad|aud|cny|inr)'
+const CURRENCY = new RegExp(`(?<!\\bper )\\b${CURRENCIES}\\b`)
+/** A name such as “eur usd” is that of an exchange rate, whose first currency is not its unit. */
+const CURRENCY_PAIR = new RegExp(`\\b${CURRENCIES} (?:to |in )?${CURRENCIES}\\b`)
 
 /** The value that is read, the others of its column, and the fields around it. */
 export interface Column {
@@ -131,7 +134,8 @@ function proposeUnit(symbol: string, { steps, around, pickedBy }: Column): strin
       own.length >= steps.length &&
       steps.slice(0, -1).every((step, at) => step === own[at]),
   )?.text
-  const words = `${valueName} ${/price/.test(valueName) ? nameOf(steps.slice(0, -1)) : ''}`
+  const names = /price/.test(valueName) ? [valueName, nameOf(steps.slice(0, -1))] : [valueName]
+  const words = names.filter((name) => !CURRENCY_PAIR.test(name)).join(' ')
   const named = isPercentage ? undefined : CURRENCY.exec(words)?.[0].toUpperCase()
   const unit = SYMBOL_UNITS[symbol] ?? (symbol || (/rate|kurs/.test(valueName) ? undefined : stated) || named)
   return unit !== undefined && /^[A-Za-z][\w.-]{0,31}$/.test(unit) ? unit : undefined

@@ -158,6 +158,9 @@ describe('a field beside the value', () => {
   it.each<[string, Record<string, string>, string | undefined]>([
     ['Middle', { Currency: 'USD' }, undefined],
     ['MWK per USD', { Currency: 'USD' }, undefined],
+    ['eur_usd', { Currency: 'USD' }, undefined],
+    ['EUR to USD', { Currency: 'USD' }, undefined],
+    ['USD per EUR', { Currency: 'USD' }, 'USD'],
     ['Weight (%)', { Ticker: 'A' }, undefined],
     ['Middle', { Ticker: 'A' }, 'USD'],
     ['Balance', { Currency: 'USD' }, 'USD'],
