@@ -103,7 +103,7 @@ export const sourceTexts = {
     ageGuard: (age: string) => `An age guard refuses a value older than ${age}.`,
     rangeGuard: (min: string, max: string) => `A range guard refuses a value outside ${min || '−∞'} to ${max || '∞'}.`,
     proposedRange: (min: string, max: string) =>
-      `A value outside ${min || '−∞'} to ${max || '∞'} needs a second provider, or your release if there is only one.`,
+      `A value outside ${min || '−∞'} to ${max || '∞'} needs a second provider, or your release if there is only one. This range is left out if a condition tests the value.`,
     assumed: 'The response does not show this, so the marked answer is assumed.',
     alreadyMet: 'The condition is already met, so the first run reads this value. To wait for a later state, type its text.',
     workerFailed: {

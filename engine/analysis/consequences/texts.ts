@@ -101,7 +101,7 @@ export const consequenceTexts = {
     otherMeaning: (feed: string, was: string, now: string) => ({
       result: `Contracts that read the feed ${feed} will get ${now} and take them for ${was}.`,
       cause: 'The address stays the same, but the pair or unit changes.',
-      remedy: UNDO,
+      remedy: `${UNDO} If the values mean the same, confirm the source again with its former Unit.`,
     }),
     rescaled: (feed: string) => ({
       result: `Contracts that read the feed ${feed} may get values that are off by a power of ten.`,

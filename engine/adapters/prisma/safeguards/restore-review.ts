@@ -2,6 +2,7 @@
 
 import * as z from 'zod'
 import { type RestoreRecord, type ReviewSection, restoreRecordSchema } from '../../../protocol/health/restore'
+import { destinationSecretName } from '../../../protocol/observe/destination-secret'
 import { forgetTimeline } from './failovers'
 import type { Query } from './query'
 import { skipLostNonces } from './skip-nonces'
@@ -34,7 +35,13 @@ const SECTIONS = [
       cross join jsonb_array_elements_text(v.signed_act #> '{act,terms,approvers,keys}') a(key)
       where d.status <> 'closed' group by d.id`,
   },
-  { kind: 'secrets', title: 'Secrets', table: 'secret', sql: `select name || ' (' || left(owner, 10) || ')' from secret` },
+  {
+    kind: 'secrets',
+    title: 'Secrets',
+    table: 'secret',
+    sql: `select case when starts_with(name, '${destinationSecretName()}') then 'An alert channel' else name end
+      || ' (' || left(owner, 10) || ')' from secret`,
+  },
   { kind: 'members', title: 'Members', table: 'member', sql: `select name || ' (' || role || ')' from member` },
   { kind: 'tokens', title: 'API tokens', table: 'pass', sql: credentials('token') },
   { kind: 'links', title: 'Read-only links', table: 'pass', sql: credentials('link') },
