@@ -25,7 +25,7 @@ export const taskGroups = [
         id: 'several-apis',
         title: 'A price from several APIs',
         icon: 'sigma',
-        text: 'Publish a value from your own API, or the median of several, so that no single one decides.',
+        text: 'Publish a value from your own API or the median of several, and move the feed to another API.',
       },
       {
         id: 'token-price',
