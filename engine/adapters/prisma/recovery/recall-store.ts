@@ -35,14 +35,14 @@ export interface RecallStore {
   dueRecoveredCalls(nowMs: number, limit: number): Promise<RecoveredCall[]>
   /**
    * Returns the calls whose payload ends with one of these hex strings, and that are delivered or on their way: those of this database’s
-   * transactions, those of its unfinished retries, and the recovered ones that have no item.
+   * transactions, those of its unfinished retries, and the recovered ones that have no item or whose report is still valid at `nowMs`.
    */
-  madeCallsEndingWith(deployment: Hex, endings: readonly string[]): Promise<MadeCall[]>
+  madeCallsEndingWith(deployment: Hex, endings: readonly string[], nowMs: number): Promise<MadeCall[]>
   /**
    * Returns the runs whose calls may be made without a stored transaction: for each of `timesMs`, the `limit` closest to it.
-   * They are being sent, someone else has delivered one of their calls, or a failed call’s report is still valid at `nowMs`.
+   * They are being sent, someone else has delivered one of their calls, or they are still watched for a failed call’s delivery.
    */
-  runsWithUnstoredCalls(deployment: Hex, timesMs: readonly number[], limit: number, nowMs: number): Promise<Hex[]>
+  runsWithUnstoredCalls(deployment: Hex, timesMs: readonly number[], limit: number): Promise<Hex[]>
   /** Creates `run` unless it exists, and opens its item. An item that its owner has closed stays closed. */
   openRecoveredItem(run: NewRun, item: NewOpenItem): Promise<void>
   /** Removes an item if it is open, so that it can be opened again after a reorg. */
@@ -101,7 +101,7 @@ export const createRecallStore = (db: Database): RecallStore => ({
     const where = { checkMs: { lte: nowMs }, deployment: { status: { not: 'closed' } } }
     return (await db.recoveredCall.findMany({ where, orderBy: { checkMs: 'asc' }, take })).map(parseCall)
   },
-  async madeCallsEndingWith(id, endings) {
+  async madeCallsEndingWith(id, endings, nowMs) {
     const patterns = endings.map((digits) => `%${digits.toLowerCase()}`)
     const own = await db.$queryRaw`select s.run_id as "runId", s.chain, s.receiver, s.payload, s.created_ms::float8 as "timeMs"
         from run r join settlement s on s.run_id = r.id
@@ -114,15 +114,15 @@ export const createRecallStore = (db: Database): RecallStore => ({
     // Postgres cannot parse every recovered call, because its message may contain a NUL character.
     const recovered =
       await db.$queryRaw`select call from recovered_call c where deployment_id = ${id} and call ~* ${`(${endings.join('|')})"`}
-      and not exists (select from open_item where run_id = c.run_id and slot = c.slot)`
+      and not exists (select from open_item where run_id = c.run_id and slot = c.slot and coalesce(valid_until_ms, 0) < ${nowMs})`
     return [...z.array(madeCallSchema).parse(own), ...callRowsSchema.parse(recovered).map(parseCall).map(madeCallOf)]
   },
-  async runsWithUnstoredCalls(id, timesMs, limit, nowMs) {
+  async runsWithUnstoredCalls(id, timesMs, limit) {
     const rows = await db.$queryRaw`with unstored as materialized (
         select id, due_ms from run r where deployment_id = ${id} and prepared is not null
           and (status = 'settling' or exists (select from event where run_id = r.id and type = 'settlement.skipped'
             and data->'isRelayed' is not null and data->'feedReport' is null)
-            or exists (select from open_item where run_id = r.id and kind = 'call' and valid_until_ms >= ${nowMs})))
+            or (wake_ms is not null and exists (select from open_item where run_id = r.id and kind = 'call'))))
       select distinct closest.id from unnest(${timesMs}::bigint[]) time_ms,
         lateral (select id from unstored order by abs(due_ms - time_ms), id limit ${limit}) closest`
     return idsSchema.parse(rows).map((run) => run.id)

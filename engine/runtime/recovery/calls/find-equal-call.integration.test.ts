@@ -10,7 +10,7 @@ import { ANCHOR, CHAIN, openStoredDeployments, RECEIVER } from '../../testing/st
 import { findEqualCalls, loadComparedCalls } from './find-equal-call'
 
 const { store, query, deploy, depsAt, addRun, addSettlement, addUnknownCalls } = await openStoredDeployments()
-const [DUE_MS, EQUAL_MS] = [1_000, 700]
+const [DUE_MS, EQUAL_MS, NOW_MS] = [1_000, 700, 10_000]
 const PLAIN = { receiver: RECEIVER, payload: '0x1234' }
 
 /** Returns a deployment’s recovered call, and functions that each store another run’s call in one of the places that can have it. */
@@ -22,16 +22,16 @@ async function setUp(own = PLAIN) {
     const signed = { signatures: [], signedAct: version.signedAct }
     return { chain: CHAIN, anchor: ANCHOR, payload, report, ...signed, run: { triggerKey: run, dueMs, input: '\0' }, kind: 'stateless' }
   }
-  async function addRecovered(call, dueMs, hasItem) {
+  async function addRecovered(call, dueMs, hasItem, validUntilMs = NOW_MS - 1) {
     const run = await addRun(id)
     await store.saveRecoveredCall({ call: keptCallOf(run, call, dueMs), isCounted: false }, null)
-    const openItems = hasItem ? [{ ...triggerItem({ reason: 'It has not been delivered.' }), kind: 'call', slot: 0 }] : []
+    const openItems = hasItem ? [{ ...triggerItem({ reason: 'It has not been delivered.' }), kind: 'call', slot: 0, validUntilMs }] : []
     await store.advance({ run, from: ['due'], to: 'skipped', endedMs: 0, atMs: 0, openItems })
     return { run, slot: 0 }
   }
   async function findTimes(reports) {
-    const calls = await loadComparedCalls(depsAt({ nowMs: 0 }), id, reports)
-    const timesMs = await findEqualCalls(depsAt({ nowMs: 0 }), id, [...calls.values()])
+    const calls = await loadComparedCalls(depsAt({ nowMs: NOW_MS }), id, reports)
+    const timesMs = await findEqualCalls(depsAt({ nowMs: NOW_MS }), id, [...calls.values()])
     return reports.map((one) => timesMs.get(calls.get(one)))
   }
   const report = await addRecovered(own, DUE_MS, true)
@@ -49,7 +49,7 @@ async function setUp(own = PLAIN) {
     },
     unknown: ({ delivered = true, ...other }) =>
       addUnknownCalls(id, { work: workOf({ chain: CHAIN, ...other }), timeMs: EQUAL_MS, status: 'recalled', delivered }),
-    recovered: ({ hasItem, ...other }) => addRecovered(other, EQUAL_MS, hasItem),
+    recovered: ({ hasItem, validUntilMs, ...other }) => addRecovered(other, EQUAL_MS, hasItem, validUntilMs),
     async retried({ hasEnded, receiver, payload }) {
       const run = await (hasEnded ? addRun(id, 'failed', 0) : addRun(id))
       const input = { chain: CHAIN, payload, report: { receiver } }
@@ -69,6 +69,7 @@ test.each([
   ['a lost call that has reverted', 'unknown', { delivered: false }, undefined],
   ['a recovered call that was delivered', 'recovered', {}, EQUAL_MS],
   ['a recovered call that is an open item too', 'recovered', { hasItem: true }, undefined],
+  ['an open item whose report is still valid', 'recovered', { hasItem: true, validUntilMs: NOW_MS }, EQUAL_MS],
   ['a retry that waits in the queue', 'retried', {}, EQUAL_MS],
   ['a retry that has failed', 'retried', { hasEnded: true }, undefined],
 ])('whether a recovered call is found to equal %s', async (_, place, change, timeMs) => {

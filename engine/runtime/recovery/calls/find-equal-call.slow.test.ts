@@ -106,6 +106,14 @@ async function sendReverting(queue, address) {
   return run
 }
 
+/** Lets a failed run’s report expire in a final block, so that the engine no longer watches for its delivery. */
+async function expire(home: TestHome, queue, run) {
+  await base.pass(400_000)
+  await base.installation.node.finalize()
+  await poll(home)
+  await expect.poll(async () => (await queue.step().then(() => home.deps.store.run(run))).wakeMs, { timeout: 30_000 }).toBeNull()
+}
+
 /** Returns a restored installation with an open item for each of `count` equal calls. The first is the database’s own if `hasOwnRun`. */
 async function restoreWithEqualItems(count: number, { hasOwnRun = false } = {}) {
   const original = await open()
@@ -144,6 +152,7 @@ test('of five equal calls that are retried at once, one is signed again', async 
 test('the database’s own call needs a declaration once an equal recovered call has been signed again', async () => {
   const { home, restored, runs, paid } = await restoreWithEqualItems(2, { hasOwnRun: true })
   const [own, recovered] = runs
+  await expire(home, restored, own)
   await restored.retry(recovered, 0).then(restored.finish)
   const refusal = await restored.retry(own, 0).catch((error) => error)
   await restored.finish()
@@ -158,9 +167,9 @@ test('a recovered call needs a declaration while the report of an equal call tha
   const { home, restored, receiver, runs } = await restoreWithEqualItems(1)
   const recovered = { run: runs[0], slot: 0 }
   const findWarning = async () => (await home.installation.engine.chooseRetry(restored.id, recovered)).warning?.reason
-  await sendReverting(restored, receiver)
+  const reverted = await sendReverting(restored, receiver)
   expect(await findWarning()).toContain('an equal call')
-  await base.pass(200_000)
+  await expire(home, restored, reverted)
   expect(await findWarning()).toBeUndefined()
 })
 

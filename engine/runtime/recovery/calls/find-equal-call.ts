@@ -23,7 +23,7 @@ const MAX_EVALUATED_RUNS = 100
 /**
  * Returns the calls of those reports that must be compared: they have the values of a recovered call that was not delivered, and the chain
  * checks no id of theirs. This database’s own calls count too, because the owner may sign the recovered one again first, or retry a retry.
- * Those from long after the recovered call’s item has closed are new work, such as next month’s payment.
+ * Those from long after the recovered call’s item has closed are new work, such as next month’s payment, unless they are retries.
  */
 export async function loadComparedCalls(deps: Deps, deployment: Hex, reports: readonly Report[]): Promise<Map<Report, MadeCall>> {
   const compared = new Map<Report, MadeCall>()
@@ -36,7 +36,8 @@ export async function loadComparedCalls(deps: Deps, deployment: Hex, reports: re
     const call = recovered.find(isOfReport) ?? (await evaluateCalls(deps, report.run)).find(isOfReport)
     if (!call) continue
     const work = workOf(call)
-    if (originals.some((one) => one.work === work && call.timeMs <= one.untilMs)) compared.set(report, call)
+    const isRetried = (await deps.store.run(report.run))?.kind === 'call_retry'
+    if (originals.some((one) => one.work === work && (isRetried || call.timeMs <= one.untilMs))) compared.set(report, call)
   }
   return compared
 }
@@ -65,8 +66,8 @@ async function listCandidates(deps: Deps, deployment: Hex, calls: readonly MadeC
   const endings = new Set(calls.map(({ payload }) => payload.slice(-WORD_DIGITS)))
   const dueTimesMs = calls.map(({ timeMs }) => timeMs)
   const [candidates, runs] = await Promise.all([
-    deps.store.madeCallsEndingWith(deployment, [...endings]),
-    deps.store.runsWithUnstoredCalls(deployment, dueTimesMs, MAX_EVALUATED_RUNS, deps.clock.nowMs()),
+    deps.store.madeCallsEndingWith(deployment, [...endings], deps.clock.nowMs()),
+    deps.store.runsWithUnstoredCalls(deployment, dueTimesMs, MAX_EVALUATED_RUNS),
   ])
   for (const run of runs) candidates.push(...(await evaluateCalls(deps, run)))
   return candidates
