@@ -6,13 +6,13 @@ import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
-import { readStateLostMs } from '../fence/scan-cursor'
 import { deploymentOfTask, type LoadedVersion } from '../runs/load'
 import { writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { askOperators, nullIfOldNode, stateUnavailableFault } from './ask-operators'
 import { findNextState } from './next-state'
 import { replayProposal } from './replay-proposal'
+import { stateLossOfTask } from './state-loss'
 import { compareStates, countReports, isOwnersAct, isSameState, type ProvedState, termsNonceOfState, verifyState } from './verify-recalled'
 
 type Sender = Omit<DeploymentRecallTask, 'worker'>
@@ -37,9 +37,8 @@ export async function catchUpState(deps: RuntimeDeps, loaded: LoadedVersion): Pr
   const key = `${version.n}/${deployment.transfer?.act.nonce}`
   if (caughtUp(store).get(deployment.id) === key) return
   const sender = { deployment, signedAct: version.signedAct, newestAct: (await store.newestAct(deployment.id)) ?? version.signedAct }
-  // A quorum answers before each version’s first run, so later operators learn of a lost state too.
-  const stateLostMs = deployment.transfer && (await readStateLostMs(deps, deployment.id))
-  const copy = { bundleText: version.bundleText, ...(stateLostMs && { stateLostMs }) }
+  // A quorum must know of a lost state before the first run, which may come before the nodes’ copies.
+  const copy = { bundleText: version.bundleText, ...(await stateLossOfTask(deps, deployment)) }
   const responses = await askOperators(deps.clock, operatorCards(operatorsOf(terms) ?? []), async ({ address }) => {
     const result = await deps.nodes.recall({ ...sender, ...copy, worker: { address } }).catch(nullIfOldNode)
     return result?.deployments.find((one) => one.deployment.id === deployment.id) ?? []

@@ -46,6 +46,7 @@ const unsearchable = await changeOver([1])
 const upgradedAgain = await changeOver([1], { upgrades: [carrying, onOperators] })
 const emptied = await changeOver([1], { upgrades: [{ ...onOperators, stateFrom: 0 }] })
 const lostTwice = await changeOver([1])
+const copied = await changeOver([1])
 const withFeed = await changeOver([1], { graph: ordersWithFeed, otherTargets: { feed: [{ chain: CHAIN, contract: 'feed' }] } })
 const unused = await changeOver([])
 const carried = await changeOver([1])
@@ -66,6 +67,7 @@ async function recover({ id, graph, address }: typeof lost, backup?: TestBackup)
   const fence = async () => (await items()).find(({ key }) => key === 'fence')
   return {
     ...queue,
+    home,
     fence,
     scan: () => scanCalls(home.deps),
     paid: () => queue.paid(address),
@@ -114,6 +116,14 @@ test('a message from before the lost state is not paid again after a second reco
   await second.send(3).then(second.finish)
   expect(await second.paid()).toEqual([1, 2, 3])
   expect(await second.causes()).toEqual(expect.arrayContaining(['call_repeats', 'state_lost']))
+})
+
+test('a node learns of a lost state with its copy, before any run', async () => {
+  const { home, id } = await recover(copied)
+  const [{ address }] = OPERATORS
+  await sendCopy(home.deps, id, { address, features: [STATE_COPIES_FEATURE] })
+  const [{ stateLostMs }] = await home.deps.store.callScans([id])
+  expect(await base.nodeJournal.kept(id, address, 'stateLoss', 1)).toMatchObject([{ rank: [stateLostMs, 0] }])
 })
 
 test('a second recovery holds no call if the operators had taken over the state', async () => {

@@ -12,6 +12,7 @@ import { locateState, writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
 import { carryState, findPendingCarry } from './carry-state'
 import { catchUpState } from './catch-up'
+import { stateLossOfTask } from './state-loss'
 import { compareStates, isSameState, termsNonceOfState } from './verify-recalled'
 import { watermarkOfTask } from './watermark'
 
@@ -45,7 +46,11 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
   // These are read before the node is asked, so that a run in between cannot make it look behind.
   const mustCarry = (await loadPendingCarry(deps, loaded)) !== null
   const [state, accounts] = await Promise.all([loadStartingState(deps, loaded), loadAccounts(deps, loaded)])
-  let copy = await send({ ...(await ciphertextsOfTask(deps, loaded)), ...(await watermarkOfTask(deps, loaded)) })
+  let copy = await send({
+    ...(await ciphertextsOfTask(deps, loaded)),
+    ...(await watermarkOfTask(deps, loaded)),
+    ...(await stateLossOfTask(deps, task.deployment)),
+  })
   // An upgrade does not say whether the deployment is paused, and the node may have missed the act that does.
   const statusAct = newestAct.act.action === 'upgrade' ? await store.newestStatusAct(id) : null
   if (statusAct && (copy.statusAct?.act.nonce ?? -1) < statusAct.act.nonce) copy = await send({ newestAct: statusAct })
