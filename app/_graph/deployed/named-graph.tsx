@@ -1,5 +1,6 @@
 'use client'
-import { useMemo, useState } from 'react'
+import { MoveHorizontal } from 'lucide-react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { GraphDescription } from '@/app/_schemas'
 import { cx } from '@/app/_ui/cx'
 import { lazyComponent } from '@/app/_ui/lazy-component'
@@ -19,12 +20,19 @@ export function NamedGraph({ graph, description, label }: { graph: Graph; descri
   const { outline, titles } = description
   const [selectedId, setSelectedId] = useState<string>()
   const { width, height, hulls, wires, bricks } = useMemo(() => layoutPreview(outline, { crowd: Number.POSITIVE_INFINITY }), [outline])
+  const { frame, isCutOff } = useCutOff(width)
   const disabled = new Set(graph.nodes.flatMap((node) => (node.disabled ? node.id : [])))
   const toPercentX = (x: number) => `${(100 * x) / width}%`
   const toPercentY = (y: number) => `${(100 * y) / height}%`
   return (
     <>
-      <section aria-label={label} className="max-h-130 overflow-auto px-4 pb-3">
+      {isCutOff && (
+        <p className="flex items-center gap-1.5 px-4 pb-2 text-ink-3 text-xs">
+          <MoveHorizontal size={14} aria-hidden="true" className="shrink-0" />
+          {texts.scroll}
+        </p>
+      )}
+      <section ref={frame} aria-label={label} className="max-h-130 overflow-auto px-4 pb-3">
         <div className="relative mx-auto" style={{ minWidth: width * SCALE_RANGE.least, maxWidth: width * SCALE_RANGE.most }}>
           <svg aria-hidden="true" viewBox={`0 0 ${width} ${height}`} className="block w-full [&_path]:[vector-effect:non-scaling-stroke]">
             <PreviewBackground hulls={hulls} wires={wires} />
@@ -56,4 +64,17 @@ export function NamedGraph({ graph, description, label }: { graph: Graph; descri
       {selectedId !== undefined && <BrickSettings graph={graph} description={description} id={selectedId} />}
     </>
   )
+}
+
+/** Whether a graph of this width is wider than its frame. Phones show no scrollbar that would tell. */
+function useCutOff(graphWidth: number) {
+  const frame = useRef<HTMLElement>(null)
+  const [frameWidth, setFrameWidth] = useState(Number.POSITIVE_INFINITY)
+  useEffect(() => {
+    if (!frame.current) return
+    const observer = new ResizeObserver(([entry]) => entry && setFrameWidth(entry.contentRect.width))
+    observer.observe(frame.current)
+    return () => observer.disconnect()
+  }, [])
+  return { frame, isCutOff: graphWidth * SCALE_RANGE.least > frameWidth }
 }

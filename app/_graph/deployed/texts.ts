@@ -6,6 +6,7 @@ export const deployedGraphTexts = {
   version: (version: number) => `Version ${version}`,
   bricks: (version: number) => `Bricks of version ${version}`,
   failed: 'The workflow did not load',
+  scroll: 'Scroll sideways to see every brick.',
   press: 'Select a brick to see its settings.',
   fromBundle: 'Rebuilt from the signed bundle, because this version’s layout and notes were not stored.',
   save: 'Workflow file',
