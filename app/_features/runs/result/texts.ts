@@ -7,6 +7,7 @@ export const resultTexts = {
     caption: 'Payments',
     id: 'Id',
     recipient: 'Recipient',
+    to: 'To',
     amount: 'Amount',
     token: 'Token',
     result: 'Result',
