@@ -74,6 +74,7 @@ export function FormSheet(props: FormSheetProps) {
   const isOneColumn = useMediaQuery('(width < 48rem)')
   const isTall = useMediaQuery('(height >= 40rem)')
   const costs = <Costs {...deploying} />
+  const signing = <SignSection deploying={deploying} chains={chains} />
   const step = goLive && !isLocked ? stepToShow(goLive.answers, deploying, chains, content) : 'sign'
   if (goLive && step !== 'sign')
     return (
@@ -96,7 +97,7 @@ export function FormSheet(props: FormSheetProps) {
     aside: (
       <>
         {!isOneColumn && !goLive && costs}
-        <SignSection deploying={deploying} chains={chains} />
+        {!(isOneColumn && goLive) && signing}
         {/* Go live’s terms are longer, and would be cut off below the costs. */}
         {!isOneColumn && goLive && costs}
       </>
@@ -157,6 +158,7 @@ export function FormSheet(props: FormSheetProps) {
         deployments={purpose.active}
         onEdit={props.onEdit}
         error={error}
+        signing={isOneColumn && signing}
         terms={
           <>
             {safe}

@@ -32,6 +32,8 @@ interface ReviewSheetProps extends Pick<StepProps, 'goLive' | 'deploying' | 'con
   deployments: readonly DeploymentSummary[]
   /** Why the deployment could not be prepared. */
   error: ReactNode
+  /** What is signed, if there is no second column for it. */
+  signing: ReactNode
   /** The sections that say what the signature allows, and that no step has shown. */
   terms: ReactNode
   /** The checks, and the settings that a step has asked for or that have a default. */
@@ -80,6 +82,10 @@ export function ReviewSheet(props: ReviewSheetProps) {
                 {!isDone && risks.some(({ step }) => step) && <p className="text-ink-3">{texts.review.later}</p>}
               </div>
             </SheetSection>
+          </fieldset>
+          {/* The signed text stays outside the fieldsets, so that it can be copied while the wallet asks for the signature. */}
+          <div className="border-line border-t bg-panel empty:hidden">{props.signing}</div>
+          <fieldset disabled={frame.isLocked} className="min-w-0 border-line border-t [&>:first-child]:border-t-0">
             {props.terms}
             {!isDone && <Details mustBeOpen={needsAttention(form, quote, context)}>{props.details}</Details>}
           </fieldset>
