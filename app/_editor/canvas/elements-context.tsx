@@ -2,13 +2,14 @@
 import { createContext, type ReactNode, useContext, useMemo, useRef, useState } from 'react'
 import type { BrickLayout } from '@/app/_graph/brick-layout'
 import { type ZoneOutline, zonesOf } from '@/app/_graph/zones'
-import { groupBoxes } from '../edit/layout/group-frame'
+import { boxesOf, groupBoxes } from '../edit/layout/group-frame'
 import { moveParts } from '../edit/layout/move-parts'
 import { useEditor } from '../state/context'
 import { type BrickNode, FlowElementCache, LARGE_GRAPH_BRICKS, type WireEdge } from './flow-elements'
 import { useBrickLayouts } from './nodes/brick-layouts-context'
 import { bricksHiddenByGroups, type GroupNode, NoteGroupCache, type NoteNode, rerouteCollapsedEdges } from './note-group-nodes'
 import { useIsZoomedOut } from './overview/use-overview'
+import { placeCaptions } from './place-captions'
 
 /** What the canvas renders for a graph: faces, React Flow’s nodes and edges, and the zones behind them. */
 export interface CanvasElements {
@@ -57,11 +58,14 @@ export function CanvasElementsProvider({ children }: { children: ReactNode }) {
   const groups = useMemo(() => parts.groupsOf(boxes, selection, compiled.worst), [parts, boxes, selection, compiled])
   const shown = useRef<ZoneOutline[]>([])
   const zoneOutlines = useMemo(() => {
-    const next = zonesOf(throttled, brickLayouts, hidden)
+    const zones = zonesOf(throttled, brickLayouts, hidden)
+    const isLarge = throttled.nodes.length > LARGE_GRAPH_BRICKS
+    const routes = isLarge ? [] : edges.map(({ data }) => data?.points ?? [])
+    const next = isLarge ? zones : placeCaptions(zones, routes, [...boxesOf(throttled, brickLayouts).values()])
     // Most moves leave the zones unchanged, and a large zone is expensive to paint.
     if (JSON.stringify(next) !== JSON.stringify(shown.current)) shown.current = next
     return shown.current
-  }, [throttled, brickLayouts, hidden])
+  }, [throttled, brickLayouts, hidden, edges])
   const elements = useMemo(
     () => ({ brickLayouts, nodes, edges, groups, notes, zoneOutlines }),
     [brickLayouts, nodes, edges, groups, notes, zoneOutlines],
