@@ -22,6 +22,7 @@ export function Sheet({
   action,
   pinsAction,
   isLocked,
+  fitsContent,
 }: {
   open: boolean
   onOpenChange: (open: boolean) => void
@@ -37,6 +38,8 @@ export function Sheet({
   pinsAction?: boolean
   /** The controls among the facts are disabled, so their column takes the focus and can still be scrolled by keyboard. */
   isLocked?: boolean
+  /** For short facts: the sheet ends below its content. In one column, where it fills the screen, the aside follows the facts at once. */
+  fitsContent?: boolean
 }) {
   const opener = useRef<Element | null>(null)
   const twoColumns = aside !== undefined || action !== undefined
@@ -53,7 +56,8 @@ export function Sheet({
           onCloseAutoFocus={(event) => restoreOpenerFocus(event, opener.current)}
           className={cx(
             'fixed z-sheet flex animate-sheet-in flex-col overflow-hidden bg-raised shadow-3 outline-none data-[state=closed]:animate-sheet-out',
-            'max-md:inset-0 md:top-[calc(var(--size-topbar)+var(--space-3))] md:right-3 md:bottom-3 md:max-w-[calc(100vw-1.5rem)] md:rounded-4 md:border md:border-line',
+            'max-md:inset-0 md:top-[calc(var(--size-topbar)+var(--space-3))] md:right-3 md:max-w-[calc(100vw-1.5rem)] md:rounded-4 md:border md:border-line',
+            fitsContent ? 'md:max-h-[calc(100dvh-var(--size-topbar)-2*var(--space-3))]' : 'md:bottom-3',
             twoColumns ? 'md:w-sheet' : 'md:w-dialog',
           )}
         >
@@ -71,14 +75,21 @@ export function Sheet({
             className={cx(
               'relative flex min-h-0 flex-1 flex-col overflow-y-auto md:flex-row md:overflow-hidden',
               pinsAction && 'scroll-pb-48',
+              fitsContent && 'md:flex-auto',
             )}
           >
-            <div tabIndex={isLocked ? 0 : undefined} className="relative min-w-0 flex-1 md:overflow-y-auto">
+            <div
+              tabIndex={isLocked ? 0 : undefined}
+              className={cx('relative min-w-0 md:flex-1 md:overflow-y-auto', !fitsContent && 'flex-1')}
+            >
               {facts}
             </div>
             {twoColumns && (
               <aside
-                className={pinsAction ? 'contents' : 'flex flex-col border-line bg-panel max-md:border-t md:w-92 md:shrink-0 md:border-l'}
+                className={cx(
+                  pinsAction ? 'contents' : 'flex flex-col border-line bg-panel max-md:border-t md:w-92 md:shrink-0 md:border-l',
+                  fitsContent && 'max-md:grow',
+                )}
               >
                 <div
                   className={

@@ -14,7 +14,5 @@ export const follow: Example = async ({ page, label, save }) => {
 
   await page.getByRole('link', { name: label('Go live'), exact: true }).click()
   await sheet.getByText('Which account owns the deployment?').waitFor()
-  // The sheet is as high as the window, and its first question is short.
-  await page.setViewportSize({ width: 1440, height: 560 })
   await save('public/docs/go-live-steps.png', sheet)
 }

@@ -47,6 +47,7 @@ export function GoLiveSheet({ step, name, onOpenChange, ...props }: GoLiveSheetP
   return (
     <Sheet
       open
+      fitsContent
       onOpenChange={onOpenChange}
       title={<span className="whitespace-normal break-words">{texts.title(name)}</span>}
       facts={<Component {...props} open={steps.find(({ id }) => id === step)?.open ?? []} onNext={onNext} />}
