@@ -17,6 +17,7 @@ import { EmptyState } from '@/app/_ui/layout/empty-state'
 import { PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
 import { lazyComponent } from '@/app/_ui/lazy-component'
+import { shownHealthOf } from '@/engine/core'
 import { deploymentTexts as texts } from '../texts'
 import { DeploymentTable } from './deployment-table'
 import { countOf } from './list-filter'
@@ -48,6 +49,8 @@ export function DeploymentsPage() {
   const picksChecklist = useSearchParams().has('checklist')
   const isEmpty = query.state === 'ready' && deployments.length === 0 && !isFiltered
   const total = countOf({ counts, degradedCount }, filter.health) ?? 0
+  // The API’s state `healthy` is wider than the badge Healthy.
+  const hasOtherBadges = filter.health === 'healthy' && !isLoading && deployments.some(({ health }) => shownHealthOf(health) !== 'healthy')
   const noMatch = (
     <>
       {listTexts.noMatch}{' '}
@@ -62,6 +65,7 @@ export function DeploymentsPage() {
       <DispatcherBanner />
       {waiting.state === 'ready' && waiting.data.proposals.length > 0 && <WaitingProposals proposals={waiting.data.proposals} />}
       {!isEmpty && <ListToolbar filter={filter} onChange={change} counts={counts} degradedCount={degradedCount} chains={chains} />}
+      {hasOtherBadges && <p className="text-ink-2 text-xs">{listTexts.healthyIncludes}</p>}
       <QueryView
         query={query}
         failed={texts.failed}

@@ -19,6 +19,7 @@ export const listTexts = {
   shown: (shown: number, total: number) => `${formatCount(shown)} of ${formatCount(total)}`,
   more: 'Show more',
   recover: 'Recover from nodes…',
+  healthyIncludes: 'This filter lists every running deployment that is neither failing nor late, even before its first successful run.',
   noMatch: 'No deployments match these filters.',
   clearFilters: 'Clear filters',
   noWrite: 'No write yet',
