@@ -18,6 +18,8 @@ export function OverviewCard({ health, days, chains }: { health: DeploymentHealt
   const hasWritten = health.lastWriteMs !== null
   const isMeasured = days.some(({ upMs, downMs }) => upMs + downMs > 0)
   if (!hasWritten && !isMeasured && paidChainsOf(days).length === 0) return null
+  // The time before a missing write is overdue counts as uptime, which would credit a feed that has never worked.
+  const awaitsFirstWrite = !hasWritten && health.heartbeatMs !== null
   const isScheduled = health.heartbeatMs !== null && health.state !== 'paused' && health.state !== 'closed'
   return (
     <Card>
@@ -25,7 +27,8 @@ export function OverviewCard({ health, days, chains }: { health: DeploymentHealt
         {hasWritten && (
           <Figure title={texts.lastWrite.title} note={isScheduled ? texts.lastWrite.heartbeat : ''} value={<WriteAge health={health} />} />
         )}
-        {isMeasured && <Uptime days={days} />}
+        {isMeasured && !awaitsFirstWrite && <Uptime days={days} />}
+        {isMeasured && awaitsFirstWrite && <Figure title={texts.uptime.title} value={<Muted>{texts.uptime.noWrite}</Muted>} />}
         <Gas days={days} chains={chains} />
       </dl>
     </Card>

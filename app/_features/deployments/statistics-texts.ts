@@ -10,6 +10,7 @@ export const statisticsTexts = {
   uptime: {
     title: 'Uptime, 30 days',
     unmeasured: 'Not measured yet',
+    noWrite: 'Shown after the first write',
     method: (span: string) => `Share of time healthy or degraded, over ${span} of running time`,
     firstSample: 'Health is sampled once a minute',
     day: (date: string, percent: string, down: string) => `${date}: ${percent}, ${down} late or failing`,

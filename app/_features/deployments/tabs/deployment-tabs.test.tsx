@@ -30,10 +30,20 @@ test('a tab with nothing to show is hidden', () => {
 })
 
 test('uptime and gas appear once there are any', () => {
-  const { health } = deploymentWith({ health: { lastWriteMs: null } })
+  const { health } = deploymentWith({ health: { lastWriteMs: null, heartbeatMs: null } })
   const overview = (upMs: number) =>
     render(<OverviewCard health={health} days={[{ startMs: 0, upMs, downMs: 0, gasWei: {} }]} chains={[]} />)
   expect(overview(0)).toBe('')
   expect(overview(60_000)).toContain('Uptime')
   expect(overview(60_000)).not.toMatch(/Gas|Last write/)
+})
+
+test.each([
+  ['a feed that has never written shows no uptime', { lastWriteMs: null, heartbeatMs: 60_000 }, false],
+  ['a feed that has written shows its uptime', { lastWriteMs: 1, heartbeatMs: 60_000 }, true],
+  ['a deployment that need not write shows its uptime', { lastWriteMs: null, heartbeatMs: null }, true],
+])('%s', (_, part, isShown) => {
+  const { health } = deploymentWith({ health: part })
+  const html = render(<OverviewCard health={health} days={[{ startMs: 0, upMs: 60_000, downMs: 0, gasWei: {} }]} chains={[]} />)
+  expect(html.includes('Share of time healthy')).toBe(isShown)
 })
