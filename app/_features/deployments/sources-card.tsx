@@ -27,7 +27,12 @@ export function SourcesCard({ sources: { window, list }, chains }: Pick<Deployme
       head: texts.columns.name,
       cell: (source) => <Name source={source} chains={chains} isAmbiguous={list.some((other) => looksSame(source, other))} />,
     },
-    { id: 'success', head: texts.columns.success, numeric: true, cell: (source) => <Success source={source} /> },
+    {
+      id: 'success',
+      head: <span className="max-sm:pr-2">{texts.columns.success}</span>,
+      numeric: true,
+      cell: (source) => <Success source={source} />,
+    },
     { id: 'latency', head: texts.columns.latency, numeric: true, wideOnly: true, cell: (source) => latencyOf(source) ?? none },
     { id: 'distance', head: texts.columns.distance, numeric: true, wideOnly: true, cell: (source) => distanceOf(source) ?? none },
   ]
@@ -50,7 +55,7 @@ function Name({ source, chains, isAmbiguous }: { source: Source; chains: Labelle
     [texts.columns.distance, distanceOf(source)],
   ].filter(([, value]) => value)
   return (
-    <span className="wrap-anywhere">
+    <span className="wrap-anywhere block max-sm:py-1">
       <span className="font-medium">{chainName(source.name, chains) + (source.path ?? '')}</span>{' '}
       <span className="mr-1 text-2xs text-ink-3">
         {source.symbol ?? source.title}
@@ -73,7 +78,7 @@ function Name({ source, chains, isAmbiguous }: { source: Source; chains: Labelle
 function Success({ source: { attempts, successes, topError } }: { source: Source }) {
   if (attempts === 0) return none
   return (
-    <span className="flex flex-wrap items-baseline justify-end gap-x-2 max-sm:flex-col-reverse max-sm:items-end">
+    <span className="flex flex-wrap items-baseline justify-end gap-x-2 max-sm:flex-col-reverse max-sm:items-end max-sm:pr-2">
       {topError && (
         <TextLink href={docsHref(topError)} className="font-normal text-2xs">
           {topError}
