@@ -130,6 +130,8 @@ const IdleLine = ({ children }: { children: ReactNode }) => (
   </li>
 )
 
+const shortenHashes = (text: string) => text.replace(/0x[0-9a-f]{64}/g, (hash) => shortenId(hash, 8, 6))
+
 /** What the evidence states without a signature. It gets no check mark, because nothing proves it. */
 const UnsignedLine = ({ title, detail }: Pick<EvidenceLine, 'title' | 'detail'>) => (
   <li className="col-span-full flex gap-2 py-1 text-xs">
@@ -137,7 +139,7 @@ const UnsignedLine = ({ title, detail }: Pick<EvidenceLine, 'title' | 'detail'>)
     <span className="min-w-0">
       {title}
       <span title={detail} className="block break-words text-2xs text-ink-3">
-        {detail.replace(/0x[0-9a-f]{64}/g, (hash) => shortenId(hash, 8, 6))}
+        {shortenHashes(detail)}
       </span>
     </span>
   </li>
@@ -149,6 +151,7 @@ function Line({ line: { id, title, detail, ok } }: { line: EvidenceLine }) {
   if (ok && id === 'unsigned') return <UnsignedLine title={title} detail={detail} />
   const StatusIcon = ok ? Check : X
   const isId = /^\S+$/.test(detail)
+  const shortDetail = isId ? shortenId(detail, 8, 6) : shortenHashes(detail)
   return (
     <li className={cx('flex gap-2 py-1 text-xs', !ok && 'col-span-full')}>
       <StatusIcon size={14} aria-hidden="true" className={cx('mt-px shrink-0', ok ? 'text-ok' : 'text-bad')} />
@@ -158,7 +161,7 @@ function Line({ line: { id, title, detail, ok } }: { line: EvidenceLine }) {
           <span className="sr-only">: {ok ? texts.valid : texts.invalid}</span>
         </span>
         <span title={detail} className={cx('block break-words', ok ? 'text-2xs text-ink-3' : 'text-ink-2', ok && isId && 'figures')}>
-          {ok && isId ? shortenId(detail, 8, 6) : detail}
+          {ok ? shortDetail : detail}
         </span>
       </span>
     </li>
