@@ -27,7 +27,8 @@ const openItemSchema = z.object({
   }),
   retryAfterMs: timeMs.optional().meta({ description: 'A call can be signed again once a block after this time is final.' }),
   needsDeclaration: z.boolean().optional().meta({
-    description: 'Another call has used this run’s id, or equals this call after a recovery or a restore, so the action `retry` needs `unpaid: true`.',
+    description:
+      'Another call has used this run’s id, or equals this call after a recovery or a restore, so the action `retry` needs `unpaid: true`.',
   }),
   call: z.string().optional().meta({ description: 'The pallet and the name of a call on a Substrate chain.' }),
   paydayMs: timeMs.optional().meta({ description: 'The scheduled time of a missed payday. The action `retry` must repeat it.' }),
