@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, test } from 'vitest'
+import { afterAll, describe, test } from 'vitest'
+import { startPostgres } from '../../host/supervisor/postgres/start-postgres'
 import { connect } from './connect'
 import { openSnapshot } from './queries/snapshot'
 import { applyMigrations } from './schema/migrate'
@@ -13,10 +14,19 @@ import { QUERY_TIMEOUT_MS } from './timeouts'
 const MIGRATIONS_DIR = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 const LONG_MS = QUERY_TIMEOUT_MS + 15_000
 
+// While Postgres is blocked by a stalled reader, `drop database` waits, whichever database it names. On the shared server, other files’
+// cleanup would time out.
+const dir = mkdtempSync(path.join(tmpdir(), 'phat-long-work-'))
+const server = await startPostgres({ dir, database: 'postgres', settings: { fsync: 'off' } })
+afterAll(async () => {
+  await server.stop()
+  rmSync(dir, { recursive: true })
+})
+
 async function openLab({ onTestFinished }) {
-  const database = await createTestDatabase()
+  const database = await createTestDatabase(server.url)
   const direct = await connect(database.url)
-  onTestFinished(() => direct.end().then(database.drop))
+  onTestFinished(() => direct.end())
   return { url: database.url, direct }
 }
 
