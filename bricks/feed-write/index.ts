@@ -24,6 +24,7 @@ export default defineBrick({
   kind: 'settle',
   title: 'Feed write',
   summary: 'Writes the agreed number to a price feed that contracts can read.',
+  acceptsCorrections: true,
   keywords: ['decimals', 'oracle', 'publish', 'chainlink', 'aggregator', 'push', 'onchain', 'on-chain'],
   icon: 'blocks',
   needs: [],

@@ -6,6 +6,7 @@ import type { EditorHints } from './definition/editor'
 import type { EffectSpec } from './definition/effect'
 import type { ExecuteContext, WorkflowFacts } from './definition/execute'
 import type { FlowTraits } from './definition/flow'
+import type { Migrate } from './definition/migration'
 import type { Limits, Permissions } from './definition/permissions'
 import type { InputPort, InputTypes, OutputTypes } from './definition/ports'
 import type { RandomnessTraits } from './definition/randomness'
@@ -143,6 +144,14 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   agree?: AgreeRule<z.output<Schema>>
   settle?: SettleSpec<z.output<Schema>>
   effect?: EffectSpec<z.output<Schema>, Needs>
+
+  /** Carries an earlier version’s settings over to this one. Every brick whose `version` is above 1 has it, in `migrate.ts`. */
+  migrate?: Migrate
+  /**
+   * Set on a write or an effect that does no harm when it is repeated with a corrected value. A running deployment then goes on after an
+   * upgrade has corrected this brick or one before it. Before any other write or effect, such a correction holds the deployment.
+   */
+  acceptsCorrections?: true
 
   /** Older versions, still used by the graphs that refer to them. Each describes its differences in `replaced`. */
   earlier?: readonly Brick[]

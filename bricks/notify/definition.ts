@@ -48,6 +48,7 @@ export const defineNotify = (version: number, compose: Compose) =>
     kind: 'effect',
     title: 'Notify',
     summary: 'Sends a message to Slack, Discord, Telegram, e-mail or a webhook.',
+    acceptsCorrections: true,
     keywords: ['telegram', 'slack', 'discord', 'e-mail', 'email', 'webhook', 'alert', 'alarm', 'message', 'notification', 'smtp'],
     icon: 'bell',
     needs: ['http', 'mail'],

@@ -26,6 +26,7 @@ const v1 = defineBrick({
   kind: 'effect',
   title: 'Respond',
   summary: 'Sends the agreed result to the webhook’s caller as the HTTP response.',
+  acceptsCorrections: true,
   keywords: ['reply', 'response', 'caller', 'endpoint', 'http response'],
   icon: 'arrow-left-right',
   needs: [],

@@ -64,7 +64,27 @@ export interface Bundle {
   id: BundleId
   /** The SHA-256 digest inside the id, which is the form used on chain. */
   digest: `0x${string}`
+  /** What runs. After `migrateBundle`, it has today’s bricks. */
   content: BundleContent
-  /** JCS text of `content`. */
+  /** JCS text of the content that the owner signed. */
   text: string
+  /** Set by `migrateBundle` if the signed content has a brick of an earlier version. */
+  migration?: BundleMigration
+}
+
+/** A step whose brick can give another result than the version that the owner signed. */
+export interface BrickChange {
+  node: string
+  /** The brick’s title. */
+  title: string
+  /** What is different now, in full sentences. */
+  change: string
+}
+
+/** What an upgrade of the installation has changed in a signed bundle. */
+export interface BundleMigration {
+  signed: BundleContent
+  changes: readonly BrickChange[]
+  /** Why nothing may be signed or sent for this bundle until its owner has signed an upgrade. It is empty if the deployment goes on. */
+  holds: readonly string[]
 }

@@ -1,4 +1,5 @@
 import type { Brick } from '../../../bricks/kit'
+import { isCustom } from '../graph/custom/definitions'
 
 /** The bricks a compiler knows, by `id@version`. */
 export type Catalogue = ReadonlyMap<string, Brick>
@@ -7,8 +8,16 @@ export type Catalogue = ReadonlyMap<string, Brick>
 export const catalogueOf = (bricks: readonly Brick[]): Catalogue =>
   new Map(bricks.flatMap((brick) => [brick, ...(brick.earlier ?? [])]).map((brick) => [`${brick.id}@${brick.version}`, brick]))
 
-/** Finds a brick; undefined when this installation does not have that version. */
-export const findBrick = (catalogue: Catalogue, id: string, version: number): Brick | undefined => catalogue.get(`${id}@${version}`)
+/**
+ * Finds the brick that runs a stored version, which is today’s for every earlier version. Settings of an earlier version must be migrated
+ * before the brick gets them. Returns undefined for an unknown brick, or for a version of a later release.
+ */
+export function findBrick(catalogue: Catalogue, id: string, version: number): Brick | undefined {
+  const exact = catalogue.get(`${id}@${version}`)
+  if (exact || isCustom({ brick: id })) return exact
+  const newest = newestBrick(catalogue, id)
+  return newest && newest.version > version ? newest : undefined
+}
 
 /** The newest version of a brick; undefined when this installation has none. */
 export function newestBrick(catalogue: Catalogue, id: string): Brick | undefined {

@@ -5,6 +5,7 @@ import { expandGraph } from '../graph/custom/expand'
 import { locateDiagnostics } from '../graph/custom/locate-rows'
 import { type Diagnostic, type Fix, isClean } from '../graph/diagnostic'
 import type { Graph, PortRef, Wire } from '../graph/graph'
+import { applyUpgrades } from '../graph/upgrade'
 import { checkDisabledWrites, findAfterWrites } from './after-write'
 import { assemble } from './assemble'
 import { checkAccounts } from './checks/check-accounts'
@@ -42,6 +43,7 @@ import { attributeToDisabledNodes, viewsOfDisabled } from './disabled'
 import { checkFeedNames } from './feed-names/check-feed-names'
 import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
+import { checkMigrations, migrateNodes } from './migrate-nodes'
 import { checkMissingOutput } from './missing-output'
 import { checkVersion, comesFromContract } from './newer-version'
 import { type NodeView, viewOf } from './node-view'
@@ -72,15 +74,19 @@ export interface CompileOptions {
 /**
  * Compiles a graph. The bundle depends on node ids, bricks, settings and wires only, never on positions, names or array order. Disabled
  * bricks are no part of it. The graph’s targets can add a warning. Custom bricks are expanded first: `nodes` has a view for each instance
- * and for each brick inside one.
+ * and for each brick inside one. Bricks of earlier versions are migrated, so a new bundle has only today’s versions.
  */
 export function compile(original: Graph, catalogue: Catalogue, options: CompileOptions = {}): CompileResult {
   const expansion = expandGraph(original)
   const reusables = { parents: expansion.parents, parameters: original.meta.parameters ?? [] }
-  const { compiled, ...result } = compileExpanded(expansion.graph, catalogue, options, reusables)
+  const migrations = migrateNodes(expansion.graph, catalogue)
+  const { compiled, ...result } = compileExpanded(applyUpgrades(expansion.graph, migrations), catalogue, options, reusables)
   // If the expansion failed, only its own errors are reported. Its instances would otherwise count as unknown bricks, and hide the cause.
   const isRefused = expansion.graph.nodes.some((node) => findDefinition(original.meta.definitions, node))
-  const found = [...expansion.diagnostics.toSorted(compareDiagnostics), ...(isRefused ? [] : result.diagnostics)]
+  const found = [
+    ...expansion.diagnostics.toSorted(compareDiagnostics),
+    ...(isRefused ? [] : [...checkMigrations(migrations), ...result.diagnostics]),
+  ]
   const diagnostics = expansion.instances.size > 0 ? locateDiagnostics(expansion, found) : found
   const nodes = expansion.instances.size > 0 ? withInstanceViews(result.nodes, expansion) : result.nodes
   return compiled && isClean(diagnostics) ? { ok: true, diagnostics, nodes, compiled } : { ok: false, diagnostics, nodes }

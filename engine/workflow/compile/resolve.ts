@@ -165,7 +165,7 @@ function fixOf(node: string, fix: NonNullable<ConfigIssue['fix']>): Fix {
 }
 
 /** Guesses the output types of an incomplete node, so that the editor can still show its neighbours. Empty if they cannot be determined. */
-function guessOutputs(brick: Brick, config: unknown, inputs: InputTypes): OutputTypes {
+export function guessOutputs(brick: Brick, config: unknown, inputs: InputTypes): OutputTypes {
   try {
     const outputs = outputTypes(brick, config, inputs)
     for (const type of Object.values(outputs)) typeOf(type)

@@ -202,6 +202,12 @@ export const workflowCodes: CodeGroup = {
       remedy:
         'Apply the missing rate or the inverse with Convert. If the value is right, correct the description or the source’s unit. A new description gives a running feed a new address.',
     },
+    brick_changed: {
+      title: 'A brick now gives another result',
+      cause:
+        'The workflow was saved with an earlier version of the brick. Today’s version reads an entered value differently, or corrects a value that leads to a call, a payment or a request.',
+      remedy: 'Apply the fix, or run `phat upgrade FILE`. Then check the result in a dry run.',
+    },
     newer_version: {
       title: 'The brick version is outdated',
       cause:

@@ -1,0 +1,130 @@
+import { type Brick, type InputTypes, type Migration, readSettings, type StoredBrick, type Verdict } from '../../../bricks/kit'
+import { bypass } from '../graph/bypass'
+import type { Diagnostic } from '../graph/diagnostic'
+import { type Graph, type GraphNode, graphNodeSchema, type PortRef, type Wire } from '../graph/graph'
+import { INPUT_VALUES } from '../graph/input-values'
+import { applyUpgrades } from '../graph/upgrade'
+import { type Catalogue, findBrick } from './catalogue'
+import { runOrder } from './order'
+import { guessOutputs, typeOf } from './resolve'
+import { hasRunsWithin, runTimesOf } from './run-times'
+import { constantsAt, withConstants } from './typed-inputs'
+
+/** A node of an earlier brick version, carried over to today’s. `config` has its settings without the values typed into its inputs. */
+export type NodeMigration = Verdict & {
+  node: string
+  brick: Brick
+  version: number
+  config: GraphNode['config']
+  /** Whether the owner must confirm the change: a workflow has an error until then, and a running deployment is held. */
+  needsConfirmation: boolean
+}
+
+/** What a brick’s migration may know beside its settings. */
+type Wiring = Omit<StoredBrick, 'version' | 'settings'>
+
+const NO_WIRING: Wiring = { inputs: {}, constants: {}, isWired: () => false, isFromContract: () => false, hasRunsWithin: () => undefined }
+
+/** Whether a node or step has an earlier version of a brick in the catalogue. */
+export const isOutdated = ({ brick, version }: Pick<GraphNode, 'brick' | 'version'>, catalogue: Catalogue): boolean =>
+  (findBrick(catalogue, brick, version)?.version ?? version) > version
+
+/**
+ * Carries the settings of an earlier version over to today’s brick. Without `wiring`, the brick is taken to stand alone.
+ *
+ * @example
+ * migrateSettings(evmRead, 3, { chain }).settings // => { chain, finality: 'finalized' }
+ */
+export function migrateSettings(brick: Brick, version: number, settings: Migration['settings'], wiring: Partial<Wiring> = {}): Migration {
+  if (version >= brick.version) return { verdict: 'same', settings }
+  const change = `Its settings were made for version ${version}, and may mean something else in version ${brick.version}.`
+  return brick.migrate?.({ ...NO_WIRING, ...wiring, version, settings }) ?? { verdict: 'reinterpreted', change, settings }
+}
+
+function migrateNode(node: GraphNode, brick: Brick, wiring?: Wiring): NodeMigration {
+  const { [INPUT_VALUES]: _, ...stored } = node.config
+  const { settings, ...verdict } = migrateSettings(brick, node.version, stored, wiring)
+  const config = graphNodeSchema.shape.config.parse(JSON.parse(JSON.stringify(settings)))
+  return { ...verdict, node: node.id, brick, version: brick.version, config, needsConfirmation: verdict.verdict === 'reinterpreted' }
+}
+
+/** Migrates the nodes of earlier brick versions in a graph whose custom bricks are expanded. `applyUpgrades` puts the results into it. */
+export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[] {
+  const outdated = new Map(graph.nodes.flatMap((node) => (isOutdated(node, catalogue) ? [[node.id, node]] : [])))
+  if (outdated.size === 0) return []
+  // The wiring depends on the ports, and those on today’s settings. So each node is first migrated by itself.
+  const migrations = new Map<string, NodeMigration>()
+  for (const node of outdated.values()) {
+    const brick = findBrick(catalogue, node.brick, node.version)
+    if (brick) migrations.set(node.id, migrateNode(node, brick))
+  }
+  const running = withConstants(bypass(applyUpgrades(graph, [...migrations.values()])), catalogue).graph
+  const nodes = new Map(running.nodes.map((node) => [node.id, node]))
+  const bricks = new Map(running.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
+  const incoming = new Map<string, Wire[]>()
+  for (const wire of running.wires) incoming.set(wire.to.node, [...(incoming.get(wire.to.node) ?? []), wire])
+  const types = new Map<string, string>()
+  const trigger = running.nodes.find(({ id }) => bricks.get(id)?.kind === 'trigger')
+
+  function isFromContract(output: PortRef | undefined): boolean {
+    const brick = output && bricks.get(output.node)
+    if (!output || brick?.kind !== 'agree') return brick?.data?.givesContractValues === true
+    return isFromContract(incoming.get(output.node)?.find(({ to }) => to.port === 'value')?.from)
+  }
+
+  for (const id of runOrder(running).order) {
+    const [node, brick, stored, wires = []] = [nodes.get(id), bricks.get(id), outdated.get(id), incoming.get(id)]
+    if (!node || !brick) continue
+    const inputs: InputTypes = {}
+    for (const { from, to } of wires) {
+      const type = types.get(`${from.node}.${from.port}`)
+      if (type !== undefined) inputs[to.port] = typeOf(type)
+    }
+    if (stored) {
+      const migration = migrateNode(stored, brick, {
+        inputs,
+        constants: constantsAt(wires, nodes),
+        isWired: (output) => running.wires.some(({ from }) => from.node === id && from.port === output),
+        isFromContract: (input) => isFromContract(wires.find(({ to }) => to.port === input)?.from),
+        hasRunsWithin: (spanMs) => trigger && schedulesRunsWithin(bricks.get(trigger.id), trigger.config, spanMs),
+      })
+      migrations.set(id, migration)
+      nodes.set(id, { ...node, config: migration.config })
+    }
+    const config = readSettings(brick, nodes.get(id)?.config ?? {}).data
+    for (const [port, type] of Object.entries(config ? guessOutputs(brick, config, inputs) : {})) types.set(`${id}.${port}`, type)
+  }
+
+  const critical = nodesBeforeRepeatableWork(bricks, incoming)
+  return [...migrations.values()].map((migration) => {
+    const mayRepeatWork = migration.verdict === 'corrected' && critical.has(migration.node)
+    return { ...migration, needsConfirmation: nodes.has(migration.node) && (migration.needsConfirmation || mayRepeatWork) }
+  })
+}
+
+function schedulesRunsWithin(trigger: Brick | undefined, settings: GraphNode['config'], spanMs: number): boolean | undefined {
+  const config = trigger && readSettings(trigger, settings).data
+  // A schedule with an error cannot be sampled.
+  const isValid = config && (trigger.check?.({ config, inputs: {} }) ?? []).every(({ severity }) => severity === 'warning')
+  const times = isValid ? runTimesOf(trigger, config) : undefined
+  return times && hasRunsWithin(times, spanMs)
+}
+
+/** Returns the writes and effects that a corrected value or id could repeat or change, and every node that they depend on. */
+function nodesBeforeRepeatableWork(bricks: ReadonlyMap<string, Brick | undefined>, incoming: ReadonlyMap<string, Wire[]>): Set<string> {
+  const idsWhere = (test: (brick: Brick) => boolean) => [...bricks].flatMap(([id, brick]) => (brick && test(brick) ? [id] : []))
+  const work = idsWhere(({ kind, acceptsCorrections }) => (kind === 'settle' || kind === 'effect') && !acceptsCorrections)
+  // A brick that stops the run decides about every write, without a wire.
+  const before = new Set(work.length > 0 ? [...work, ...idsWhere(({ flow }) => Boolean(flow?.stopsRun))] : [])
+  for (const id of before) for (const { from } of incoming.get(id) ?? []) before.add(from.node)
+  return before
+}
+
+/** Reports each change that the owner must confirm, with the fix that does so. Code: `brick_changed`. */
+export const checkMigrations = (migrations: readonly NodeMigration[]): Diagnostic[] =>
+  migrations.flatMap(({ node, brick, version, config, ...migration }): Diagnostic | [] => {
+    if (migration.verdict === 'same' || !migration.needsConfirmation) return []
+    const message = `${brick.title} has changed since this workflow was saved. ${migration.change} Upgrade the brick, and check a dry run.`
+    const fix = { kind: 'upgrade-node', title: `Upgrade ${brick.title}`, node, version, config } as const
+    return { severity: 'error', code: 'brick_changed', node, message, fix }
+  })
