@@ -100,7 +100,6 @@ describe('a brick added as a folder', () => {
       'bricks/twice/example.json',
       'bricks/twice/index.test.ts',
       'bricks/twice/index.ts',
-      'e2e/released/brick-results/digests/unreleased.json.br',
       'e2e/released/brick-results/inputs/twice.json.br',
       'engine/sdk/bricks.gen.ts',
     ])

@@ -11,7 +11,6 @@ import { openFixtures } from './formats/fixture-formats'
 import { findSourceFormats } from './formats/source-formats'
 import { installRelease, readJson, releaseIn } from './installed-release'
 import { recordInterrupted } from './interrupted/record-interrupted'
-import { openStore } from './record-brick-results/store.mjs'
 import { recordBrickResults } from './record-brick-results.mjs'
 import { recordInstallation } from './record-installation'
 import { type Files, recordInterfaces } from './record-interfaces'
@@ -66,8 +65,7 @@ async function record(workFolder: string, revision: string, tarball: string | un
   await completeRecording(draft, await findSourceFormats(release.sourceFolder), earlier)
 
   console.log('Recording the results of its bricks.')
-  // Results that were recorded before the release was tagged are named after its version.
-  await recordBrickResults({ name: openStore().listSets().includes(version) ? version : name, packageFolder: release.packageFolder })
+  await recordBrickResults({ packageFolder: release.packageFolder })
 
   // The folder is written last, so that a failure leaves no incomplete release.
   cpSync(draft, folder, { recursive: true })

@@ -1,61 +1,63 @@
-import { expect } from 'vitest'
 import { bricks } from '../../../bricks'
-import { type Brick, Fault, parseLossless, parseType, refuseValue, withRulesOf } from '../../../bricks/kit'
+import { type Brick, Fault, parseLossless, parseType, refuseValue } from '../../../bricks/kit'
+import { migrateSettings } from '../../../engine/workflow/compile/migrate-nodes'
 import { script } from '../../../engine/workflow/sandbox'
-import { allVersions, versionKey } from '../../../scripts/release/record-brick-results/load-release.mjs'
-import { hasOwnRules } from '../../../scripts/release/record-brick-results/rules.mjs'
-import { createRunner, digestOf } from '../../../scripts/release/record-brick-results/run-input.mjs'
-import { type Digests, openStore, UNRELEASED } from '../../../scripts/release/record-brick-results/store.mjs'
+import { digestResults, inputTypesOf, REFUSED, type Recorded } from '../../../scripts/release/record-brick-results/digests.mjs'
+import { createRunner, type Input } from '../../../scripts/release/record-brick-results/run-input.mjs'
+import { openStore } from '../../../scripts/release/record-brick-results/store.mjs'
+import type { Stored } from '../../../scripts/release/record-brick-results/values.mjs'
 
-interface DigestSet {
-  name: string
-  digests: Digests
-}
-
-const ADD_INPUTS = 'node scripts/release/record-brick-results/add-inputs.mjs'
-const store = openStore()
-export const allSets: DigestSet[] = store.listSets().map((name) => ({ name, digests: store.readDigests(name) }))
-export const versions = allVersions(bricks).map((brick) => [versionKey(brick), brick] as const)
+export const store = openStore()
+const digests = store.readDigests()
 const runInput = createRunner({ bricks, Fault, parseLossless, parseType, refuseValue, script })
+const OTHER_VALUE = 'other value'
+
+export const recordedVersionsOf = (id: string): number[] =>
+  Object.keys(digests)
+    .flatMap((key) => (key.startsWith(`${id}@`) ? Number(key.slice(id.length + 1)) : []))
+    .sort((a, b) => a - b)
 
 const show = (value: unknown): string => JSON.stringify(value).replace(/^(.{1500}).+/s, '$1…')
 
-/** Describes how a brick version differs from each of the sets that has it, with the shortest input that shows the difference. */
-export async function describeChanges(plain: Brick, sets: readonly DigestSet[]): Promise<string[]> {
-  const key = versionKey(plain)
-  const inputs = store.readInputs(plain.id)
-  const resultsByBrick = new Map<Brick, { result: unknown; digest: string }[]>()
-  const descriptions: string[] = []
-  for (const { name, digests } of sets) {
-    const brick = hasOwnRules(name) ? withRulesOf(name, plain) : plain
-    const results = resultsByBrick.get(brick) ?? []
-    resultsByBrick.set(brick, results)
-    const changed: number[] = []
-    for (const [index, digest] of (digests[key] ?? []).entries()) {
-      if (digest === '') continue
-      if (!inputs[index])
-        throw new Error(`Input ${index} of ${plain.id} is missing, although ${name} has a digest for it. Restore the file.`)
-      results[index] ??= await runInput(brick, inputs[index]).then((result) => ({ result, digest: digestOf(result) }))
-      if (results[index].digest !== digest) changed.push(index)
-    }
-    const [index] = changed.sort((a, b) => show(inputs[a]).length - show(inputs[b]).length)
-    if (index === undefined) continue
-    const remedy =
-      name === UNRELEASED
-        ? `This version is not released yet, so record it again: ${ADD_INPUTS} ${plain.id}`
-        : 'A released version never changes, not even for a correction: restore its result, and add a version for the new behaviour.'
-    descriptions.push(
-      `Version ${plain.version} of the brick ${plain.id} gives other results than in ${name}, for ${changed.length} of its inputs. ${remedy}\n` +
-        `  input ${index}: ${show(inputs[index])}\n  today’s result: ${show(results[index]?.result)}`,
-    )
-  }
-  return descriptions
+/** Says how results first differ from the recorded ones. Later calls are not compared, because they start from another state. */
+function describeDifference(recorded: Recorded, results: Stored[], isSameVersion: boolean): string | undefined {
+  const today = digestResults(results, recorded.ports)
+  const at = recorded.calls.findIndex((digest, call) => digest !== today.calls[call])
+  if (at < 0) return isSameVersion && today.whole !== recorded.whole ? 'other request or fault' : undefined
+  if (recorded.calls[at] === REFUSED) return today.calls[at] === undefined ? undefined : 'accepted'
+  if (today.calls[at] !== undefined && today.calls[at] !== REFUSED) return OTHER_VALUE
+  return `refused with ${results[at]?.throws?.of?.code ?? (results[at]?.throws ? 'an internal error' : 'bad_config')}`
 }
 
-/** Expects a brick version to give the results of every release that has today’s rules. */
-export async function expectRecordedResults(key: string, brick: Brick): Promise<void> {
-  const sets = allSets.filter(({ name }) => !hasOwnRules(name))
-  if (!sets.some(({ digests }) => key in digests)) expect.fail(`${key} has no recorded results. Run: ${ADD_INPUTS} ${brick.id}`)
-  const changes = await describeChanges(brick, sets)
-  if (changes.length > 0) expect.fail(changes.join('\n\n'))
+/** Migrates an input as if every output had a wire, and runs followed each other closely. */
+function migrateInput(brick: Brick, version: number, { method, settings, calls }: Input) {
+  const wiring = { inputs: inputTypesOf(method, calls[0] ?? []), isWired: () => true, hasRunsWithin: () => true }
+  return migrateSettings(brick, version, settings, wiring)
+}
+
+/** Runs the recorded inputs of one version on today’s brick. `otherValue` describes a failure, with the shortest input that shows it. */
+export async function compareWithRecord(brick: Brick, version: number): Promise<{ otherValue?: string; forReview: string[] }> {
+  const key = `${brick.id}@${version}`
+  const inputs = store.readInputs(brick.id)
+  const differences = new Map<string, { index: number; results: Stored[] }[]>()
+  for (const [index, recorded] of (digests[key] ?? []).entries()) {
+    if (!recorded) continue
+    const input = inputs[index]
+    if (!input) throw new Error(`Input ${index} of ${brick.id} is missing, although it has a digest. Restore the file.`)
+    const { verdict, settings } = migrateInput(brick, version, input)
+    if (verdict !== 'same') continue
+    const results = await runInput(brick, { ...input, settings })
+    const difference = describeDifference(recorded, results, version === brick.version)
+    if (difference) differences.set(difference, [...(differences.get(difference) ?? []), { index, results }])
+  }
+  const changed = differences.get(OTHER_VALUE) ?? []
+  differences.delete(OTHER_VALUE)
+  const forReview = [...differences].map(([difference, list]) => `${key} ${difference}: ${list.map(({ index }) => index).join(' ')}`).sort()
+  const [shortest] = changed.toSorted((a, b) => show(inputs[a.index]).length - show(inputs[b.index]).length)
+  if (!shortest) return { forReview }
+  const otherValue =
+    `Today’s ${brick.id} gives another value than ${key} for the inputs ${show(changed.map(({ index }) => index))}. ` +
+    'Restore the value, or raise the version and give it the verdict “corrected” or “reinterpreted” in migrate.ts.\n' +
+    `  input ${shortest.index}: ${show(inputs[shortest.index])}\n  today’s result: ${show(shortest.results)}`
+  return { otherValue, forReview }
 }

@@ -1,14 +1,13 @@
-// Adds inputs for the bricks that are named, and records the versions that no release has as the set “unreleased”.
+// Adds inputs for the bricks that are named. The next release records their results.
 //
 //   node scripts/release/record-brick-results/add-inputs.mjs BRICK… [--seconds 10]
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { recordUnreleased } from '../record-brick-results.mjs'
 import { harvestCalls, toInputs } from './harvest.mjs'
 import { instrumentBricks } from './instrument.mjs'
-import { allVersions, loadSource } from './load-release.mjs'
+import { loadSource } from './load-release.mjs'
 import { createMutants, MUTANTS_PER_SITE } from './mutants.mjs'
 import { searchInputs } from './search.mjs'
 import { openStore } from './store.mjs'
@@ -39,11 +38,10 @@ export async function* addInputs({ ids, calls, seconds, resultsFolder }) {
   const release = await loadSource(root, [instrumentBricks(root, sites)])
   const describe = (/** @type {number} */ mutant) => `${sites[Math.floor(mutant / MUTANTS_PER_SITE)]} #${mutant % MUTANTS_PER_SITE}`
   for (const id of ids) {
-    const versions = allVersions(release.bricks).filter((brick) => brick.id === id)
+    const versions = release.bricks.filter((brick) => brick.id === id)
     if (versions.length === 0) throw new Error(`The catalogue has no brick “${id}”. If it is new, run: npm run generate`)
-    const past = versions.flatMap((each) => release.PAST_RELEASES.map((/** @type {string} */ name) => release.withRulesOf(name, each)))
     const brick = {
-      versions: [...new Set([...versions, ...past])],
+      versions,
       stored: store.readInputs(id),
       harvested: toInputs(versions, calls),
       words: readWords(id),
@@ -67,5 +65,4 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
     console.log(
       `${id}: added ${added} inputs. Of the mutants that they reach, ${killed.length} change a result and ${survivors.length} do not.`,
     )
-  console.log(`Unreleased versions: ${(await recordUnreleased({ cloneFolder: root })).join(', ') || 'none'}`)
 }

@@ -1,7 +1,5 @@
 // Decides whether an input is run on a brick version. It is asked only while recording: the test runs whatever has a digest.
 import { METHODS, memberAt } from './methods.mjs'
-import { comparesMethod, comparesRun, hasOwnRules } from './rules.mjs'
-import { createRunner } from './run-input.mjs'
 import { createDecoder } from './values.mjs'
 
 /** @typedef {import('./run-input.mjs').Input} Input */
@@ -85,21 +83,4 @@ export function createReachabilityCheck(release) {
         return compiles(brick, config, method === 'settle.feed' ? args[0] : (types ?? {}))
       })
     })
-}
-
-/**
- * Returns a function that runs an input on a brick of a release, and resolves with undefined if the release is not compared on it.
- * A release with rules of its own is reproduced only for its evidence, so inputs that none of its runs could have are left out.
- * @param {string} name @param {Release} release
- */
-export function createReleaseRunner(name, release) {
-  const runInput = createRunner(release)
-  const isReachable = createReachabilityCheck(release)
-  /** @param {Brick} brick @param {Input} input */
-  return async (brick, input) => {
-    if (!comparesMethod(name, input.method) || !hasFeatures(brick, input)) return undefined
-    if (hasOwnRules(name) && !isReachable(brick, input)) return undefined
-    const results = await runInput(brick, input)
-    return comparesRun(name, input, results) ? results : undefined
-  }
 }

@@ -1,32 +1,26 @@
-// Prints the inputs for which a brick of the clone in the current folder and the same brick of a release give different results.
+// Prints the results of stored inputs in a release and in the clone in the current folder, which migrates their settings.
 //
-//   node scripts/release/record-brick-results/compare.mjs NAME PACKAGE_FOLDER BRICK[@VERSION]…
-import { createReleaseRunner } from './applies.mjs'
-import { allVersions, loadRelease, loadSource, versionKey } from './load-release.mjs'
-import { hasOwnRules } from './rules.mjs'
+//   node scripts/release/record-brick-results/compare.mjs PACKAGE_FOLDER BRICK INPUT…
+import { inputTypesOf } from './digests.mjs'
+import { loadRelease, loadSource } from './load-release.mjs'
 import { createRunner } from './run-input.mjs'
 import { openStore } from './store.mjs'
 
-const [name, packageFolder, ...wanted] = process.argv.slice(2)
-if (name === undefined || packageFolder === undefined) {
-  console.error('Usage: node scripts/release/record-brick-results/compare.mjs NAME PACKAGE_FOLDER [BRICK[@VERSION]…]')
+const [packageFolder, id, ...indexes] = process.argv.slice(2)
+if (packageFolder === undefined || id === undefined || indexes.length === 0) {
+  console.error('Usage: node scripts/release/record-brick-results/compare.mjs PACKAGE_FOLDER BRICK INPUT…')
   process.exit(2)
 }
 const [release, current] = await Promise.all([loadRelease(packageFolder), loadSource('.')])
-const [runReleased, runCurrent] = [createReleaseRunner(name, release), createRunner(current)]
+const [released, brick] = [release, current].map(({ bricks }) => bricks.find((each) => each.id === id))
+if (!released || !brick) throw new Error(`The release or this clone has no brick “${id}”.`)
+const inputs = openStore().readInputs(id)
 
-for (const released of allVersions(release.bricks)) {
-  const key = versionKey(released)
-  if (wanted.length > 0 && !wanted.includes(key) && !wanted.includes(released.id)) continue
-  const plain = allVersions(current.bricks).find((brick) => versionKey(brick) === key)
-  if (!plain) throw new Error(`This clone has no ${key}.`)
-  const brick = hasOwnRules(name) ? (current.withRulesOf?.(name, plain) ?? plain) : plain
-  for (const [index, input] of openStore().readInputs(released.id).entries()) {
-    const results = await runReleased(released, input)
-    if (!results) continue
-    const [before, today] = [results, await runCurrent(brick, input)].map((result) => JSON.stringify(result))
-    if (before === today) continue
-    console.log(`${key}, input ${index}: ${JSON.stringify(input)}\n  ${name}: ${before}\n  today:    ${today}\n`)
-    process.exitCode = 1
-  }
+for (const index of indexes) {
+  const input = inputs[Number(index)]
+  if (!input) throw new Error(`${id} has no input ${index}.`)
+  const wiring = { inputs: inputTypesOf(input.method, input.calls[0] ?? []) }
+  const { settings } = current.migrateSettings(brick, released.version, input.settings, wiring)
+  const [before, today] = [await createRunner(release)(released, input), await createRunner(current)(brick, { ...input, settings })]
+  console.log(`input ${index}: ${JSON.stringify(input)}\n  release: ${JSON.stringify(before)}\n  today:   ${JSON.stringify(today)}\n`)
 }

@@ -82,7 +82,7 @@ function callWithContext(brick, method, original, context) {
   return original({ ...rest, config, host: recordingHost(host, call.replies), remember })
 }
 
-for (const brick of bricks.flatMap((newest) => [newest, ...(newest.earlier ?? [])])) {
+for (const brick of bricks) {
   replace(brick, 'trigger.watch', (original) => (/** @type {unknown} */ config) => {
     begin(brick, 'trigger.watch', config, [])
     const watch = original(config)

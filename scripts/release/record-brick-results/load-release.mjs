@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 /** @typedef {import('../../../bricks/kit').Brick} Brick */
 /**
  * @typedef {object} Release the code of one release
- * @property {readonly Brick[]} bricks the newest version of each brick
+ * @property {readonly Brick[]} bricks
  * @property {typeof import('../../../bricks/kit').Fault} Fault
  * @property {(text: string) => any} parseLossless
  * @property {typeof import('../../../bricks/kit').parseType} parseType
@@ -15,9 +15,6 @@ import { pathToFileURL } from 'node:url'
  */
 
 const KIT_EXPORTS = ['Fault', 'parseLossless', 'parseType', 'refuseValue']
-
-/** Returns every version of every brick. @param {readonly Brick[]} bricks */
-export const allVersions = (bricks) => bricks.flatMap((brick) => [brick, ...(brick.earlier ?? [])])
 
 /** @param {Brick} brick */
 export const versionKey = ({ id, version }) => `${id}@${version}`
@@ -57,8 +54,11 @@ export async function loadSource(folder, plugins = []) {
   const { build } = await import('esbuild')
   const temporary = mkdtempSync(path.join(tmpdir(), 'phat-bricks-'))
   const outfile = path.join(temporary, 'bricks.mjs')
-  const sandbox = ['engine/workflow/sandbox', 'engine/sandbox'].find((each) => existsSync(path.join(folder, each)))
-  const contents = `export * from './bricks/kit'; export { bricks } from './bricks'; export { script } from './${sandbox}'`
+  const contents = `
+    export * from './bricks/kit'
+    export { bricks } from './bricks'
+    export { migrateSettings } from './engine/workflow/compile/migrate-nodes'
+    export { script } from './engine/workflow/sandbox'`
   try {
     const stdin = { contents, resolveDir: path.resolve(folder) }
     await build({ stdin, outfile, plugins, bundle: true, format: 'esm', platform: 'node', logLevel: 'error' })

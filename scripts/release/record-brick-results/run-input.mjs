@@ -15,12 +15,6 @@ import { createDecoder, encode } from './values.mjs'
 
 const NO_REPLY = { $: 'fault', of: { code: 'http_unreachable', message: 'The input has no reply for this request.', retry: false } }
 
-/** Release 0.3.0 and the inputs that were stored for it have another name for `expectsReaderChecks`. @param {Stored} facts */
-function withBothNames(facts) {
-  const expectsReaderChecks = facts.expectsReaderChecks ?? facts.needs50df2656
-  return { ...facts, expectsReaderChecks, needs50df2656: expectsReaderChecks }
-}
-
 /** @param {unknown} result */
 export const digestOf = (result) => createHash('sha256').update(JSON.stringify(result)).digest('base64url').slice(0, 6)
 
@@ -69,7 +63,6 @@ export function createRunner(release) {
       /** @type {Stored} */
       const result = {}
       const args = decode(stored)
-      if (args[0]?.workflow) args[0].workflow = withBothNames(args[0].workflow)
       const remember = (/** @type {unknown} */ value) => {
         result.state = encode(value, true)
       }

@@ -1,14 +1,12 @@
 // Reads and writes the files in e2e/released/brick-results/, whose README describes them.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 
 /** @typedef {import('./run-input.mjs').Input} Input */
-/** @typedef {Record<string, string[]>} Digests for each `id@version`, the digest of each of the brick’s inputs, or '' if it was not run */
+/** @typedef {Record<string, (import('./digests.mjs').Recorded | null)[]>} Digests by `id@version` and input; null if it was not run */
 
 const RESULTS_FOLDER = path.resolve(import.meta.dirname, '../../../e2e/released/brick-results')
-/** The name of the set that is recorded from a clone, for the versions that are still being written. */
-export const UNRELEASED = 'unreleased'
 const EXTENSION = '.json.br'
 
 /** @param {string} file */
@@ -25,16 +23,15 @@ function write(file, data) {
 /** @param {string} [folder] */
 export function openStore(folder = RESULTS_FOLDER) {
   const fileOf = (/** @type {string} */ kind, /** @type {string} */ name) => path.join(folder, kind, name + EXTENSION)
+  const digestsFile = path.join(folder, `digests${EXTENSION}`)
   return {
     /** @param {string} id @returns {Input[]} */
     readInputs: (id) => read(fileOf('inputs', id)) ?? [],
     /** Digests refer to inputs by position, so inputs are only ever appended. @param {string} id @param {Input[]} inputs */
     appendInputs: (id, inputs) => write(fileOf('inputs', id), [...(read(fileOf('inputs', id)) ?? []), ...inputs]),
-    listSets: () =>
-      readdirSync(path.join(folder, 'digests')).flatMap((file) => (file.endsWith(EXTENSION) ? path.basename(file, EXTENSION) : [])),
-    /** @param {string} name @returns {Digests} */
-    readDigests: (name) => read(fileOf('digests', name)) ?? {},
-    /** @param {string} name @param {Digests} digests */
-    writeDigests: (name, digests) => write(fileOf('digests', name), digests),
+    /** @returns {Digests} */
+    readDigests: () => read(digestsFile) ?? {},
+    /** @param {Digests} digests */
+    writeDigests: (digests) => write(digestsFile, digests),
   }
 }
