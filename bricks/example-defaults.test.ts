@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type * as z from 'zod'
-import { catalogueOf, compile, describeBrick, findBrickToRun, makeBundle, tryBrick } from '../engine/core'
+import { catalogueOf, compile, describeBrick, findBrickByRef, makeBundle, tryBrick } from '../engine/core'
 import { anyBrick, workflow } from '../engine/sdk'
 import { graphSchema } from '../engine/workflow/graph/graph'
 import { bricks } from '.'
@@ -75,10 +75,8 @@ it('describes a required setting without a default', () => {
   expect(config).not.toHaveProperty('properties.url.default')
 })
 
-it('runs a bare id without the setting as released, with a warning', async () => {
+it('refuses to run a brick by itself without the setting', async () => {
   const { http } = fakeHttp(() => ({ body: '{}' }))
-  const run = (ref: string) =>
-    tryBrick({ brick: findBrickToRun(catalogue, ref, 'brick_unknown', {}), config: {}, inputs: {}, nowMs: 0, http })
-  expect(await run('http-fetch')).toMatchObject({ ok: true, warnings: [expect.stringContaining('uses the example')] })
-  expect(await run('http-fetch@4')).toMatchObject({ ok: false, fault: { code: 'setting_missing' } })
+  const { brick } = findBrickByRef(catalogue, 'http-fetch', 'brick_unknown')
+  expect(await tryBrick({ brick, config: {}, inputs: {}, nowMs: 0, http })).toMatchObject({ ok: false, fault: { code: 'setting_missing' } })
 })

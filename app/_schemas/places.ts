@@ -154,7 +154,9 @@ export type Health = z.output<typeof healthSchema>
 export const brickSchema = z.object({
   id: z.string(),
   version: z.int(),
-  versions: z.array(z.int()).meta({ description: 'Every version of the brick, newest first.' }),
+  versions: z
+    .array(z.int())
+    .meta({ description: 'The versions whose settings the brick accepts, newest first. Earlier ones are migrated.' }),
   kind: z.enum(['trigger', 'observe', 'transform', 'state', 'flow', 'agree', 'settle', 'effect']),
   title: z.string(),
   summary: z.string(),

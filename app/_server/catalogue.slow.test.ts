@@ -22,7 +22,7 @@ test('a brick comes with its help page', async () => {
 })
 
 test('an older version of a brick is addressed as id@version', async () => {
-  expect((await ask(brick, { params: { id: 'round@1' } })).body).toMatchObject({ id: 'round', version: 1, versions: [2, 1] })
+  expect((await ask(brick, { params: { id: 'round@1' } })).body).toMatchObject({ id: 'round', version: 2, versions: [2, 1] })
   expect(await ask(brick, { params: { id: 'round@9' } })).toMatchObject({ status: 404, body: { code: 'brick_unknown' } })
 })
 

@@ -7,7 +7,7 @@ import { bricks } from '@/bricks'
 import type { Brick } from '@/bricks/kit'
 import { readMigrations } from '@/engine/adapters/prisma/schema/migrate'
 import { COMMANDS, main } from '@/engine/cli/main'
-import { type BrickDescription, catalogueOf, describeBrick, findBrick, findBrickToRun } from '@/engine/core'
+import { type BrickDescription, catalogueOf, describeBrick, findBrick } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
 import { expectReleasedBundleIds } from './bundle-ids.fixture'
 import { readReleased, releases } from './releases.fixture'
@@ -107,21 +107,6 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
       })
     expect(broken).toEqual([])
   })
-})
-
-test('a bare brick id has the ports, settings and defaults that it had in ea396256', () => {
-  const promised = readReleased<BrickDescription[]>(path.join(import.meta.dirname, 'ea396256'), 'bricks.json')
-  const newest = (id: string) => descriptionOf(findBrickToRun(catalogue, id, 'brick_unknown', {}))
-  expect(promised.flatMap((old) => changesOf(old, newest(old.id)).map((what) => `${old.id} ${what}`))).toEqual([
-    // These three are examples. A call that relies on one runs the last version that has it.
-    'decode has another default for types',
-    'evm-read has another default for function',
-    'evm-read has another default for event',
-    // This corrects a wrong result: on a chain that mines on demand, `finalized` stays at an old block. The release notes announce it.
-    'evm-read has another default for finality',
-    // That default was ipfs.io, which no longer serves programs, so no working call relies on it. The released versions keep it.
-    'storage-read has another default for gateway',
-  ])
 })
 
 function differences(old: Operation, now: Operation): string[] {

@@ -2,7 +2,6 @@ import { brickOfFile } from '../workflow/graph/custom/brick-file'
 import { parseGraph } from '../workflow/graph/parse-graph'
 import type { Graph } from './graph'
 import type { Dynamic, DynamicInputs, DynamicPorts } from './ports'
-import { withReaderVariant } from './reader-variants'
 
 /** A brick with its settings and inputs, ready for `add`. */
 export interface Brick<Outputs = DynamicPorts> {
@@ -18,9 +17,12 @@ export interface Brick<Outputs = DynamicPorts> {
 
 type UntypedBrick = (settings?: Record<string, unknown>, inputs?: DynamicInputs) => Brick
 
+/** An earlier version of a brick. `compile` migrates and checks its settings, which have no types. */
+export type MigratedBrick = (settings?: object, inputs?: object) => Brick<Dynamic>
+
 /** Makes the function for one version of a brick. The generated `Bricks` interface gives it its signature. */
 export function brickFactory(id: string, version: number): (settings?: object, inputs?: object) => Brick<Dynamic> {
-  return (settings = {}, inputs = {}) => ({ id, version, settings: withReaderVariant(id, version, settings), inputs })
+  return (settings = {}, inputs = {}) => ({ id, version, settings, inputs })
 }
 
 /**

@@ -69,20 +69,8 @@ export interface SourceChoices {
 export interface ConfirmOptions extends Pick<RunOptions, 'replies' | 'recording' | 'sample' | 'live' | 'nowMs'> {
   /** How the values of all rows become `value`, for which the range is proposed. Defaults to `sum`. */
   combine?: 'sum' | 'mean' | 'median' | 'min' | 'max' | 'count'
-  /** The brick that will get the settings, as in `bricks`. The result then has only settings that this version accepts. */
-  reader?:
-    | 'jsonSelect.v5'
-    | 'jsonSelect.v6'
-    | 'jsonSelect.v7'
-    | 'csv.v3'
-    | 'csv.v4'
-    | 'csv.v5'
-    | 'csv.v6'
-    | 'xml.v3'
-    | 'xml.v4'
-    | 'sources.v1'
-    | 'sources.v2'
-    | 'sources.v3'
+  /** The brick that will get the settings, as in `bricks`. The result then has only settings that it follows. */
+  reader?: `${'jsonSelect' | 'csv' | 'xml' | 'sources'}.v${number}`
 }
 
 /** The result of `confirmSource`. It has settings only if nothing is open. */
@@ -98,7 +86,7 @@ export type ConfirmResult =
       time: string | null
       /** The role of each row, if all rows are read. A `blank` row has no value. */
       rows: { label: string; role: 'include' | 'leave-out' | 'total' | 'blank' }[]
-      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. The readers `sources.v2` and `sources.v3` get `proposedRange` instead of `range`. */
+      /** The proposed `guards` of an entry of Sources, which are also the settings of Max age and Bound. The reader Sources gets `proposedRange` instead of `range`. */
       guards: {
         maxAgeMs?: number | undefined
         range?: { min: string; max: string } | undefined

@@ -31,5 +31,7 @@ test('phat-bricks/client exports exactly these values and types', () => {
 test('bricks has every version of every brick', () => {
   const refs = (list: { id: string; version: number }[]) => list.map(({ id, version }) => `${id}@${version}`).sort()
   const made = Object.values(sdk.bricks).flatMap((versions) => Object.values(versions).map((make) => make()))
-  expect(refs(made)).toEqual(refs(catalogue.flatMap((brick) => [brick, ...(brick.earlier ?? [])])))
+  expect(refs(made)).toEqual(
+    refs(catalogue.flatMap((brick) => Array.from({ length: brick.version }, (_, at) => ({ id: brick.id, version: at + 1 })))),
+  )
 })

@@ -21,7 +21,7 @@ export interface Workflow {
    * @throws {TypeError} if the id is invalid or taken, the name is invalid, or an input is neither text nor an output of this workflow.
    *
    * @example
-   * const oracle = flow.add('oracle', bricks.priceOracle.v5({ pair: 'ETH/USD' }, { run: trigger.run }))
+   * const oracle = flow.add('oracle', bricks.priceOracle.v6({ pair: 'ETH/USD' }, { run: trigger.run }))
    */
   add<Outputs, Disabled extends boolean = false>(
     id: string,

@@ -56,13 +56,11 @@ test('the brick index links each brick under its kind, sorted by title', () => {
   ])
 })
 
-test('the icon list has the icon of every brick version, each once', () => {
-  const midpoint = { id: 'midpoint', icon: 'git-commit-horizontal', earlier: [{ id: 'midpoint', icon: 'dice-5' }] }
+test('the icon list has the icon of every brick, each once', () => {
+  const midpoint = { id: 'midpoint', icon: 'git-commit-horizontal' }
   const lines = renderIcons([midpoint, midpoint]).split('\n')
-  expect(lines.filter((line) => /Dice5|GitCommit/.test(line))).toEqual([
-    '  Dice5,',
+  expect(lines.filter((line) => /GitCommit/.test(line))).toEqual([
     '  GitCommitHorizontal,',
-    "  'dice-5': Dice5,",
     "  'git-commit-horizontal': GitCommitHorizontal,",
   ])
 })

@@ -20,17 +20,16 @@ const exportName = (name) => name.replace(/(?:^|-)(.)/g, (_, letter) => letter.t
 
 /**
  * The text of app/_graph/marks/icons.gen.ts. Lucide has too many icons to send them all to the browser, so it imports only those in use.
- * @param {readonly Pick<import('../../bricks/kit').Brick, 'id' | 'icon' | 'earlier'>[]} bricks
+ * @param {readonly Pick<import('../../bricks/kit').Brick, 'id' | 'icon'>[]} bricks
  * @throws {Error} if Lucide has no icon of the name that a brick declares.
  */
 export function renderIcons(bricks) {
-  const versions = bricks.flatMap((brick) => [brick, ...(brick.earlier ?? [])])
-  const unknown = versions.find(({ icon }) => !isLucideIcon(icon))
+  const unknown = bricks.find(({ icon }) => !isLucideIcon(icon))
   if (unknown)
     throw new Error(
       `The brick ${unknown.id} has the icon “${unknown.icon}”, which Lucide does not have. Use a kebab-case name from https://lucide.dev/icons.`,
     )
-  const names = [...new Set([...APP_ICONS, ...versions.map(({ icon }) => icon)])].sort()
+  const names = [...new Set([...APP_ICONS, ...bricks.map(({ icon }) => icon)])].sort()
   return [
     '// Written by "npm run generate" from the bricks’ definitions and scripts/generate/icons.mjs. Do not edit.',
     'import {',

@@ -82,11 +82,9 @@ export function formFields(brick: Brick): FormField[] {
   const before = fieldCache.get(brick)
   if (before) return before
   const { origin, setting } = brick.editor?.document ?? {}
-  // A finished workflow may rely on an earlier version’s example, so its form shows that as the value.
-  const runsOnExamples = brick.replaced !== undefined && !brick.refusesExamples
   const isUrl = ({ name }: FormField) => origin === 'request' && name === setting
   const fields = fieldsOf(fieldSchema.parse(settingsSchema(brick)))
-    .map((field) => (runsOnExamples ? field : withExampleAsPlaceholder(field)))
+    .map(withExampleAsPlaceholder)
     .toSorted((a, b) => Number(isUrl(b)) - Number(isUrl(a)))
   fieldCache.set(brick, fields)
   return fields

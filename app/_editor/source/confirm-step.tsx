@@ -76,7 +76,7 @@ export function ConfirmStep({ text, url, earlier, blockedReason, check, offersAn
   const source = response &&
     confirmed &&
     result && { format: response.format, confirmed, ...(combine && { combine }), guards: step.guardForm.guards }
-  const amount = peers && source && givesNumber(source) ? (result.value?.toString() ?? amountIn(source, text, peers.limits)) : undefined
+  const amount = peers && source && givesNumber(source) ? (result.value?.toString() ?? amountIn(source, text)) : undefined
   const inverse = peers && amount !== undefined ? (isInverted ? inverseOf(amount) : findInverse(amount, peers)) : undefined
   const invert = isInverted && (amount === undefined || inverse !== undefined)
   const objection = source && ((peers && refuseSource({ ...source, invert }, peers)) ?? step.secondProblem ?? check?.(source))

@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import { toast } from '@/app/_ui/overlays/toast'
 import { findBrick } from '@/engine/core'
-import { type ConfirmedSource, findLists, findReader, READERS, type ReaderInGraph, readerLimitsOf } from '@/engine/workflow/source'
+import { type ConfirmedSource, findLists, findReader, READERS, type ReaderInGraph } from '@/engine/workflow/source'
 import { withBricks } from '../catalogue/load-bricks'
 import { useEditor, useEditorStore } from '../state/context'
 import type { EditorStore } from '../state/store'
@@ -39,7 +39,6 @@ function ReaderOverlay({ node, refused }: { node: string; refused: boolean | und
         confirmed: reader.confirmed,
         combine: reader.list?.combine,
         sample: sampleOf(graph, node),
-        limits: readerLimitsOf(reader.node),
       },
     [reader, graph, node],
   )

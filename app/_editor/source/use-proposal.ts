@@ -25,13 +25,7 @@ export function useProposal(
   text: string,
   choices: SourceChoices,
   combine: Combination,
-  {
-    openingHours,
-    siblingMaxAgeMs,
-    ignoresAnnounced,
-    joinsDigits,
-    skipsRaisedDigits,
-  }: Omit<ProposeJob, 'text' | 'choices' | 'combine'> = {},
+  { openingHours, siblingMaxAgeMs, ignoresAnnounced }: Omit<ProposeJob, 'text' | 'choices' | 'combine'> = {},
 ) {
   const { format, delimiter, table, headerRow, dateLine } = choices
   // The value can decide which table of a page is open.
@@ -41,8 +35,8 @@ export function useProposal(
     [text, format, delimiter, table, headerRow, dateLine, value],
   )
   const job = useMemo(
-    () => ({ text, choices, combine, openingHours, siblingMaxAgeMs, ignoresAnnounced, joinsDigits, skipsRaisedDigits }),
-    [text, choices, combine, openingHours, siblingMaxAgeMs, ignoresAnnounced, joinsDigits, skipsRaisedDigits],
+    () => ({ text, choices, combine, openingHours, siblingMaxAgeMs, ignoresAnnounced }),
+    [text, choices, combine, openingHours, siblingMaxAgeMs, ignoresAnnounced],
   )
   const inline = useMemo(() => (job.text.length <= MAX_INLINE_CHARS ? runProposeJob(job) : undefined), [job])
   const [done, setDone] = useState<{ job: ProposeJob; proposal: Proposal }>()

@@ -50,8 +50,7 @@ export function useStep(
   const { response, proposal, isPending } = useProposal(text, decided, combine, {
     openingHours: hours.value,
     siblingMaxAgeMs: peers?.maxAgeMs,
-    // Confirming upgrades a reader, but not a Sources brick.
-    ...(present ? { ignoresAnnounced: true } : peers?.limits),
+    ignoresAnnounced: Boolean(present),
   })
   // A choice that fails leaves no settings. The last ones stay in the form, so that the user can take the choice back.
   const [last, setLast] = useState(proposal)

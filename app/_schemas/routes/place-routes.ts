@@ -16,7 +16,7 @@ export const placeRoutes = {
   getBrick: defineRoute('GET', 'bricks/{id}', {
     tag: 'Installation',
     summary: 'Returns a brick with its help page.',
-    description: '`{id}` is `round` for the latest version, or `round@1` for a specific one.',
+    description: '`{id}` is `round` for the latest version, or `round@1` for settings of an earlier one, which are migrated.',
     params: places.brickParams,
     reply: places.brickHelpSchema,
     problems: ['brick_unknown'],

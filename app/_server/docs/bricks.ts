@@ -4,7 +4,7 @@ import * as z from 'zod'
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { bricks } from '@/bricks'
 import { type Brick, defaultConfig } from '@/bricks/kit'
-import { describeBrick, findBrickByRef, versionsOf } from '@/engine/core'
+import { acceptedVersions, describeBrick, findBrickByRef } from '@/engine/core'
 import { catalogue } from '../catalogue'
 
 type BrickInfo = RouteReply<typeof routes.listBricks>['bricks'][number]
@@ -16,7 +16,7 @@ export async function listBricks(): Promise<RouteReply<typeof routes.listBricks>
 
 /** Returns a brick with its help page. @throws {Fault} `brick_unknown`. */
 export async function getBrick({ params: { id } }: RouteCall<typeof routes.getBrick>): Promise<RouteReply<typeof routes.getBrick>> {
-  const brick = findBrickByRef(catalogue, id, 'brick_unknown')
+  const { brick } = findBrickByRef(catalogue, id, 'brick_unknown')
   const readme = await readFile(path.join(process.cwd(), 'bricks', brick.id, 'README.md'), 'utf8').catch(() => '')
   return { ...present(brick), readme }
 }
@@ -25,7 +25,7 @@ function present(brick: Brick): BrickInfo {
   const { config, outputs, inputs, ...described } = describeBrick(brick)
   return {
     ...described,
-    versions: versionsOf(findBrickByRef(catalogue, brick.id, 'brick_unknown')).map(({ version }) => version),
+    versions: acceptedVersions(brick),
     icon: brick.icon,
     needs: [...brick.needs],
     config: z.record(z.string(), z.json()).parse(config),

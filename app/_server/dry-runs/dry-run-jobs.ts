@@ -6,12 +6,12 @@ import {
   defaultRosterSize,
   dryCommittee,
   dryRun,
-  findBrickToRun,
+  findBrickByRef,
   type LookedBack,
   lookBack,
+  migrateTry,
   readTyped,
   tryBrick,
-  upgradeBareSettings,
   withPastTriggerInput,
   withPinsOf,
 } from '@/engine/core'
@@ -54,10 +54,17 @@ export const performFindPast = async ({ body }: JobNamed<'findPast'>, http: JobH
 /** Runs one brick by itself. */
 export async function performTryBrick(job: JobNamed<'tryBrick'>, http: JobHttp): Promise<RouteReply<typeof routes.tryBrick>> {
   const { inputs, types } = job.body
-  const config = upgradeBareSettings(catalogue, job.brick, job.body.config)
-  const brick = findBrickToRun(catalogue, job.brick, 'brick_unknown', config)
+  const named = findBrickByRef(catalogue, job.brick, 'brick_unknown')
+  const { brick } = named
+  const [typed = {}] = inputs
+  const { config: alone } = migrateTry(named, job.body.config, { typed })
+  const { config, changes } = migrateTry(named, job.body.config, {
+    inputs: readTyped(brick, alone, typed, types),
+    types: types ?? {},
+    typed,
+  })
   const given = inputs.map((each) => readTyped(brick, config, each, types))
-  const result = await tryBrick({ brick, config, inputs: given, types, nowMs: clock.nowMs(), http, secrets: job.secrets })
+  const result = await tryBrick({ brick, config, changes, inputs: given, types, nowMs: clock.nowMs(), http, secrets: job.secrets })
   return routes.tryBrick.reply.parse(JSON.parse(canonicalJson(result)))
 }
 

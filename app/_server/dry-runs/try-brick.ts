@@ -1,14 +1,15 @@
 import type { Brick } from '@/bricks/kit'
-import { findBrickByRef } from '@/engine/core'
+import { findBrickByRef, migrateTry } from '@/engine/core'
 import { findSignedInOwner } from '../access/owner-session'
 import { catalogue } from '../catalogue'
 import type { Call } from '../http/use-case'
 import { installation } from '../installation'
 import { runDryRunJob } from './limits'
 
-/** Runs one brick by itself, with real requests. @throws {Fault} `brick_unknown`, and those of {@link runDryRunJob}. */
+/** Runs one brick by itself, with real requests. @throws {Fault} `brick_unknown`, `brick_changed`, and those of {@link runDryRunJob}. */
 export async function tryBrick({ params: { id }, body }: Call<'tryBrick'>, request: Request): Promise<Response> {
-  const secrets = await secretsFor(findBrickByRef(catalogue, id, 'brick_unknown'), body.config, request)
+  const named = findBrickByRef(catalogue, id, 'brick_unknown')
+  const secrets = await secretsFor(named.brick, migrateTry(named, body.config).config, request)
   return runDryRunJob({ name: 'tryBrick', brick: id, body, secrets }, request.signal)
 }
 

@@ -61,6 +61,7 @@ export const statuses: Readonly<Record<string, number>> = {
   library_full: 409,
   share_unknown: 404,
   brick_unknown: 404,
+  brick_changed: 422,
   operator_unknown: 404,
   operator_in_use: 409,
   node_invitation_invalid: 410,

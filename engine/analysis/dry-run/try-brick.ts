@@ -51,6 +51,8 @@ export interface TryInput {
   secrets?: readonly OpenSecret[]
   /** What the brick would know about its workflow, so that a preview gives the result of a run. */
   workflow?: WorkflowFacts | undefined
+  /** What the migration of the settings has corrected, which the result repeats as warnings. */
+  changes?: readonly string[]
 }
 
 /**
@@ -64,7 +66,7 @@ export type TryResult = (
 
 /** Runs one brick as a plan of one step: the same code, permissions and limits as in a run. Never throws. */
 export async function tryBrick(input: TryInput): Promise<TryResult> {
-  const warnings = warningsOf(input)
+  const warnings = [...(input.changes ?? []), ...warningsOf(input)]
   const warningFields = warnings.length === 0 ? {} : { warnings }
   try {
     return { ...(await attempt(input)), ...warningFields }

@@ -4,10 +4,11 @@ import { type Brick, Fault, type Json, readPlainJson } from '../../../bricks/kit
 import { hostsOfSecret } from '../../../bricks/kit/definition/permissions'
 import { isJsonObject } from '../../../bricks/kit/json/json-fields'
 import { describeBrick } from '../../analysis/dry-run/describe-brick'
+import { migrateTry } from '../../analysis/dry-run/migrate-try'
 import { type TryResult, tryBrick } from '../../analysis/dry-run/try-brick'
 import { loadCatalogue } from '../../host/start/load-catalogue'
 import type { OpenSecret } from '../../protocol/observe/secrets'
-import { brickIdOf, findBrickToRun, upgradeBareSettings, versionsOf } from '../../workflow/compile/brick-ref'
+import { acceptedVersions, brickIdOf, findBrickByRef } from '../../workflow/compile/brick-ref'
 import { type Command, EXIT, UsageError, wholeNumber } from '../command'
 import { withNetworkAccess } from '../network-access'
 import { readJson, readPlain } from '../read-graph'
@@ -20,8 +21,8 @@ phat brick run ID[@VERSION] [--config FILE] [--input FILE] [--types JSON] [--sta
 
 list  lists every brick with its ports and the JSON Schema of its settings
 run   runs one brick with the same code, permissions and limits as in a run. An id without a version runs the latest version.
-      The results of a specific version, such as round@1, never change
---all     list older versions too, each as ID@VERSION
+      The settings of an earlier version, such as round@1, are migrated, or refused if they would mean something else
+--all     list each brick once for every ID@VERSION that run accepts
 --config  the brick’s settings as JSON; missing settings take their defaults
 --input   an object that maps ports to values; for an agree brick, a list with one such object per worker. “-” reads standard input
 --types   an object that maps ports to wire types, where the value is ambiguous: '{"value":"decimal(USD)"}'
@@ -55,11 +56,13 @@ Exit 0: the brick returned its outputs. 1: the settings or inputs are invalid. 3
   },
 }
 
-const VALIDATION_CODES = new Set(['bad_config', 'bad_input', 'input_missing', 'type_mismatch', 'unknown_brick'])
+const VALIDATION_CODES = new Set(['bad_config', 'bad_input', 'input_missing', 'type_mismatch', 'unknown_brick', 'brick_changed'])
 
 async function list({ all, json }: { all?: boolean | undefined; json?: boolean | undefined }): Promise<number> {
   const { bricks } = await import('../../../bricks')
-  const described = (all ? bricks.flatMap(versionsOf) : bricks).map(describeBrick)
+  const described = bricks
+    .map(describeBrick)
+    .flatMap((brick) => (all ? acceptedVersions(brick).map((version) => ({ ...brick, version })) : brick))
   if (json) console.log(JSON.stringify(described))
   else
     for (const { id, version, kind, title } of described)
@@ -79,14 +82,15 @@ async function run(ref: string, { config, input, types, state, nowMs }: Files): 
   try {
     const settings: unknown = config === undefined ? {} : await readPlain(config)
     const catalogue = await loadCatalogue([brickIdOf(ref)])
-    const brick = findBrickToRun(catalogue, ref, 'unknown_brick', settings)
+    const named = findBrickByRef(catalogue, ref, 'unknown_brick')
     const inputs = input === undefined ? {} : await readInputs(input)
+    const migrated = migrateTry(named, settings, { inputs: [inputs].flat()[0] ?? {}, types: typesOf(types) })
     const remembered = state === undefined ? undefined : await readJson(state)
     return await withNetworkAccess({ nowMs: () => Date.now() }, async (http) =>
       tryBrick({
-        brick,
-        config: upgradeBareSettings(catalogue, ref, settings),
-        secrets: secretsOf(brick, settings),
+        brick: named.brick,
+        ...migrated,
+        secrets: secretsOf(named.brick, migrated.config),
         inputs,
         types: typesOf(types),
         state: remembered,

@@ -2,8 +2,6 @@ import { parseArgs } from 'node:util'
 import { compilePath, Fault, formatType, type InputPort, isLosslessNumber, type Json } from '../../../bricks/kit'
 import { readInput } from '../../analysis/dry-run/read-input'
 import { tryBrick } from '../../analysis/dry-run/try-brick'
-import { upgradeBareSettings } from '../../workflow/compile/brick-ref'
-import { catalogueOf } from '../../workflow/compile/catalogue'
 import { type Command, EXIT, UsageError } from '../command'
 import { readJson } from '../read-graph'
 import { printJson } from '../terminal/print-json'
@@ -70,7 +68,7 @@ async function evaluateFormula(expression: string, inputs: Json, types: Record<s
     const named = Object.fromEntries(typed.map(({ name, type }) => [name, type]))
     const result = await tryBrick({
       brick: formula,
-      config: upgradeBareSettings(catalogueOf([formula]), formula.id, { expression, inputs: named }),
+      config: { expression, inputs: named },
       inputs: Object.fromEntries(typed.map(({ name, value }) => [name, value])),
       types: named,
       nowMs: 0,

@@ -16,7 +16,6 @@ import {
   type NamedSource,
   type ReaderInGraph,
   rangeOf,
-  readerLimitsOf,
   sourcesIn,
   storeSource,
 } from '../../workflow/source'
@@ -88,9 +87,6 @@ export async function confirmEntry(
   if (source.proposesRange && !canProposeRange(node))
     throw new UsageError('--range proposed needs version 2 of Sources. Upgrade the brick, or pass --range MIN..MAX.')
   if (invert && node.version < 2) throw new UsageError('--invert needs version 2 of Sources. Upgrade the brick.')
-  const limits = readerLimitsOf(node)
-  if (choices.announced === 'wait' && limits.ignoresAnnounced)
-    throw new UsageError('--announced wait needs version 2 of Sources. Upgrade the brick.')
   if (source.quote && node.config.pair === undefined)
     throw new UsageError('--quote needs the setting “pair” of Sources, to which it converts.')
   const name = `${source.name}, source “${entry.name}”`
@@ -102,14 +98,14 @@ export async function confirmEntry(
   if ('host' in response) return { reviews: [], redirect: response }
 
   const own = { ...choicesOfReader(entry.format, { confirmed: entry.confirmed }, response.text), final: false }
-  const proposal = reviewSource(response, withNewChoices(own, choices), combine, { ...entry.guards, ...source.guards }, limits)
+  const proposal = reviewSource(response, withNewChoices(own, choices), combine, { ...entry.guards, ...source.guards })
   // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
   const { maxAgeMs, ...kept } = source.proposesRange ? withoutRange(entry.guards) : entry.guards
   const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes
   const proposed = canProposeRange(node) && !kept.range ? asProposed(proposal.guards) : proposal.guards
   const guards = guardsOf({ ...proposal, guards: { ...proposed, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
   const counted = countedCurrencyOf({ url: request.url, confirmed: proposal.confirmed, quote }, node.config.pair)
-  const departure = findDeparture(response, entry.confirmed, entry.format, limits)
+  const departure = findDeparture(response, entry.confirmed, entry.format)
   const review = { name, proposal, combine, guards, invert, quote, counted, departure }
   const confirmed = sourceOf(review, withRoomFor(response.text, request))
   if (!confirmed) return { reviews: [review] }

@@ -3,7 +3,6 @@ import { newestBrick } from '../../workflow/compile/catalogue'
 import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import {
   asProposed,
-  barJoiningReaders,
   type ConfirmedSource,
   choicesOfReader,
   confirmReader,
@@ -11,7 +10,6 @@ import {
   type ListProposal,
   mergeChoices,
   type ReaderInGraph,
-  readerLimitsOf,
   type SourceChoices,
 } from '../../workflow/source'
 import { describeParity, type NamedValue } from '../../workflow/source/entries/far-values'
@@ -102,9 +100,7 @@ export async function reviewUrls(
     const response = await fetching.catch((error: unknown) => redirectOf(error, name, request))
     if ('host' in response) return { reviews: single, redirect: response }
     const isLive = isJoining || sources.length > 1 || invert || source.guards.openingHours !== undefined
-    const reviewed = reviewSource(response, { ...(isLive && { final: false }), ...choices }, combine, source.guards)
-    // Settings that are only printed may be given to any version of a reader.
-    const proposal = isStored ? reviewed : barJoiningReaders(reviewed, response)
+    const proposal = reviewSource(response, { ...(isLive && { final: false }), ...choices }, combine, source.guards)
     const guards = guardsOf(proposal.isFinal ? proposal : { ...proposal, guards: asProposed(proposal.guards) }, source)
     const counted = countedCurrencyOf(
       { url: isUrl(source.name) ? source.name : undefined, confirmed: proposal.confirmed, quote },
@@ -162,7 +158,7 @@ export async function confirmInWorkflow(
     proposal,
     combine,
     guards,
-    departure: reader.confirmed && findDeparture(response, reader.confirmed, reader.format, readerLimitsOf(node)),
+    departure: reader.confirmed && findDeparture(response, reader.confirmed, reader.format),
   }
   const request = reader.fetch ? withRoomFor(response.text, reader.fetch.node.config) : {}
   const confirmed = sourceOf({ ...review, guards: range ? { ...guards, range: undefined } : guards }, request)

@@ -2,14 +2,7 @@ import { Fault, type FaultData } from '../../../bricks/kit'
 import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
 import type { Confirmed } from '../../../bricks/kit/confirmed/schema'
-import {
-  type Combination,
-  type Guards,
-  proposeSource,
-  type ReaderLimits,
-  type SourceChoices,
-  type SourceProposal,
-} from '../../workflow/source'
+import { type Combination, type Guards, proposeSource, type SourceChoices, type SourceProposal } from '../../workflow/source'
 import type { FetchedResponse } from './fetch-response'
 
 const MAX_OPTIONS = 8
@@ -23,16 +16,16 @@ export function reviewSource(
   choices: SourceChoices,
   combine: Combination | undefined,
   given: Guards = {},
-  limits: ReaderLimits = {},
+  { ignoresAnnounced = false } = {},
 ): SourceProposal {
-  const proposal = proposeSource(text, choices, { ...limits, nowMs, combine, openingHours: given.openingHours })
+  const proposal = proposeSource(text, choices, { ignoresAnnounced, nowMs, combine, openingHours: given.openingHours })
   // A max age that the user gave answers how often the source publishes.
   if ('maxAgeMs' in given) proposal.optionalQuestions = proposal.optionalQuestions.filter(({ choice }) => choice !== 'publishes')
   return askAboutValue(proposal, choices, combine)
 }
 
 /** Adds the questions of {@link reviewSource} to a proposal. */
-export function askAboutValue(proposal: SourceProposal, choices: SourceChoices, combine: Combination | undefined): SourceProposal {
+function askAboutValue(proposal: SourceProposal, choices: SourceChoices, combine: Combination | undefined): SourceProposal {
   const { suggestions, confirmed } = proposal
   if (proposal.questions[0]?.choice === 'table') return { ...proposal, questions: proposal.questions.slice(0, 1) }
   const rows = confirmed?.rows
@@ -63,10 +56,9 @@ export function findDeparture(
   { text, nowMs }: FetchedResponse,
   confirmed: Confirmed,
   format: NonNullable<SourceChoices['format']>,
-  limits?: ReaderLimits,
 ): FaultData | undefined {
   try {
-    readConfirmed(openConfirmed(text, format, confirmed, limits), confirmed, nowMs)
+    readConfirmed(openConfirmed(text, format, confirmed), confirmed, nowMs)
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.toJSON()

@@ -101,7 +101,7 @@ async function customBricks(installation: Installation | undefined): Promise<Bri
 }
 
 async function describeBuiltIn(ref: string): Promise<object> {
-  const brick = findBrickByRef(await loadWholeCatalogue(), ref, 'brick_unknown')
+  const { brick } = findBrickByRef(await loadWholeCatalogue(), ref, 'brick_unknown')
   const help = await readFile(path.resolve(shippedFolder(), '../../bricks', brick.id, 'README.md'), 'utf8')
   return { ...describeBrick(brick), help }
 }

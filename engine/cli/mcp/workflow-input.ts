@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { loadCatalogue } from '../../host/start/load-catalogue'
 import { layOutInColumns } from '../../workflow/bundle/graph-of-bundle'
-import { defaultBrick } from '../../workflow/compile/brick-ref'
+import { newestBrick } from '../../workflow/compile/catalogue'
 import { adoptDefinitions } from '../../workflow/graph/custom/adopt'
 import { isCustom } from '../../workflow/graph/custom/definitions'
 import { describeFileIssue } from '../../workflow/graph/describe-file-issue'
@@ -53,7 +53,7 @@ export async function completeWorkflow(value: unknown, installation: Installatio
     format: GRAPH_FORMAT,
     ...input,
     nodes: input.nodes.map((node) => ({
-      version: defaultBrick(catalogue, node.brick, node.config)?.version ?? 1,
+      version: newestBrick(catalogue, node.brick)?.version ?? 1,
       config: {},
       position: { x: 0, y: 0 },
       ...node,

@@ -13,9 +13,9 @@ const flow = workflow('ETH/USD')
 const trigger = flow.add('trigger', bricks.interval.v1({ everyMs: 600_000 }))
 const api = flow.add(
   'api',
-  bricks.httpFetch.v4({ url: PRICE_URL, auth: 'bearer', authValue: '{secret:${SECRET}}' }, { run: trigger.run }),
+  bricks.httpFetch.v7({ url: PRICE_URL, auth: 'bearer', authValue: '{secret:${SECRET}}' }, { run: trigger.run }),
 )
-const price = flow.add('price', bricks.jsonSelect.v4({ path: '$.price', as: 'decimal', unit: 'USD' }, { json: api.body }))
+const price = flow.add('price', bricks.jsonSelect.v7({ path: '$.price', as: 'decimal', unit: 'USD' }, { json: api.body }))
 const agree = flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: price.value }))
 const limits = flow.add('limits', bricks.jumpLimit.v2({ percent: '', expectedMin: '100', expectedMax: '90000' }, { value: agree.value }))
 flow.add('feed', bricks.feedWrite.v1({ decimals: 8, description: 'ETH/USD' }, { value: limits.value }))

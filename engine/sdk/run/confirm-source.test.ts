@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bricks, compile, confirmSource, dryRun, workflow } from '../index'
+import { bricks, confirmSource, dryRun, workflow } from '../index'
 
 const url = 'https://data.example.com/reserves'
 const body = 'Wallet,Balance,Date\nHot,10,2026-11-20\nCold,5,2026-11-20\nTotal,15,2026-11-20\n'
@@ -37,18 +37,13 @@ test('a misspelt choice is an error', async () => {
 test.each([
   [{ utc_offset_seconds: 3600, time: '2026-11-20T14:00' }, ['$.time', '$.utc_offset_seconds']],
   [{ time: '/Date(1795179600000)/' }, ['$.time']],
-])('an earlier reader can read the settings for %j, and warns if the exact time was chosen', async (fields, paths) => {
+])('an earlier version of a reader takes the settings for %j', async (fields, time) => {
   const options = { replies: { [url]: { body: JSON.stringify({ ...fields, price: 1.5 }) } }, nowMs: Date.parse('2026-11-20T14:00Z') }
-  async function flowWith(time?: string[]) {
-    const { settings } = await confirmSource({ url }, { value: '$.price', time }, options)
-    if (!settings) throw new Error('The source was not confirmed.')
-    const flow = workflow('Price')
-    const api = flow.add('api', bricks.httpFetch.v4({ url }, { run: flow.add('trigger', bricks.manual.v1()).run }))
-    flow.add('read', bricks.jsonSelect.v5(settings, { json: api.body }))
-    return flow
-  }
-  expect((await dryRun(await flowWith(), { ...options, committee: 1 })).steps.read?.outputs).toMatchObject({ value: '1.5' })
-  expect((await compile(await flowWith(paths))).diagnostics).toContainEqual(expect.objectContaining({ code: 'bad_confirmation' }))
+  const { settings } = await confirmSource({ url }, { value: '$.price', time }, options)
+  const flow = workflow('Price')
+  const api = flow.add('api', bricks.httpFetch.v4({ url }, { run: flow.add('trigger', bricks.manual.v1()).run }))
+  flow.add('read', bricks.jsonSelect.v5(settings, { json: api.body }))
+  expect((await dryRun(flow, { ...options, committee: 1 })).steps.read?.outputs).toMatchObject({ value: '1.5' })
 })
 
 test('a condition needs no further choice', async () => {

@@ -1,6 +1,5 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
 import { columnsOf, findContradiction } from '../../../bricks/kit/confirmed/describe'
-import { RAISED_DIGITS, withoutMarkup } from '../../../bricks/kit/confirmed/joined-digits'
 import { openConfirmed } from '../../../bricks/kit/confirmed/open-text'
 import { formatPath, ROW, type Step, stepsOf } from '../../../bricks/kit/confirmed/path'
 import { readConfirmed } from '../../../bricks/kit/confirmed/read-confirmed'
@@ -23,7 +22,6 @@ import { type Guards, proposeAwaitedRange, proposeRange } from './propose-guards
 import { describeLeftOut } from './propose-rows'
 import type { ProposedRow } from './propose-table'
 import { suggestValues, type ValueSuggestion } from './propose-value'
-import { forJoinedDigits, type ReaderLimits } from './reader-limits'
 import { askAboutAnnounced } from './time/ask-about-announced'
 import { reviewTableDate } from './time/date-line'
 import { askForExtraHour } from './time/periods'
@@ -48,12 +46,10 @@ export interface SourceProposal extends Findings {
 }
 
 /** What a proposal depends on besides the response and the choices. */
-export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeContext, 'nowMs' | 'siblingMaxAgeMs'>, ReaderLimits {
+export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeContext, 'nowMs' | 'siblingMaxAgeMs'> {
   combine?: Combination | undefined
-  /** Keeps a field with a zone from being added to the time. */
-  omitsZoneField?: boolean
-  /** Proposes no JSON inside texts, date in a title, newest entry, length of periods or current row, which the first readers lack. */
-  isForFirstReaders?: boolean
+  /** Set for a reader that uses a value that is dated ahead at once, as all bricks but Sources do. */
+  ignoresAnnounced?: boolean | undefined
   /** Proposes no range, and a max age only if the response’s rows show how often the source publishes. Lists no unchecked texts. */
   omitsGuesses?: boolean
 }
@@ -68,16 +64,7 @@ export interface ProposalOptions extends Pick<Guards, 'openingHours'>, Pick<AgeC
 export function proposeSource(
   text: string,
   choices: SourceChoices,
-  {
-    nowMs,
-    combine,
-    omitsZoneField = false,
-    isForFirstReaders = false,
-    ignoresAnnounced,
-    joinsDigits,
-    skipsRaisedDigits,
-    ...context
-  }: ProposalOptions,
+  { nowMs, combine, ignoresAnnounced, ...context }: ProposalOptions,
 ): SourceProposal {
   const proposal: SourceProposal = {
     suggestions: [],
@@ -89,22 +76,20 @@ export function proposeSource(
     optionalQuestions: [],
   }
   try {
-    const response = openResponse(text, choices, { isForFirstReaders, nowMs })
+    const response = openResponse(text, choices, { nowMs })
     proposal.response = response
     if (response.page) proposal.questions.push(...askForTable(response.page, choices))
     proposal.suggestions = suggestValues(response.source, choices.words)
     const clicked =
       choices.value === undefined ? proposeValue(response, proposal.suggestions, choices) : readValueChoice(choices.value, response)
-    const given = { response, text, nowMs, omitsZoneField, isForFirstReaders, listsUnchecked: !context.omitsGuesses }
+    const given = { response, text, nowMs, listsUnchecked: !context.omitsGuesses }
     const { confirmed: proposed, rows } = proposeConfirmed(given, clicked, choices, proposal)
     proposal.rows = rows
     proposal.optionalQuestions.push(...askForExtraHour(proposed.time, choices))
     if (response.date && columnsOf(proposed).includes(TITLE_DATE)) reviewTableDate(response.date, choices, proposal)
     proposal.confirmed = validate(proposed, response)
-    const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed, { skipsRaisedDigits }) : response.source
-    const { confirmed: replayed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)
-    const readable = joinsDigits ? forJoinedDigits(text, replayed, nowMs) : replayed
-    const confirmed = skipsRaisedDigits ? withoutMarkup(readable, RAISED_DIGITS) : readable
+    const source = response.format === 'csv' ? openConfirmed(text, 'csv', proposed) : response.source
+    const { confirmed, ...history } = replayHistory(source, proposed, { choices, nowMs }, proposal)
     proposal.confirmed = confirmed
     const reading = readConfirmed(source, confirmed, nowMs)
     const cellsOf = (path: string) =>
@@ -128,7 +113,7 @@ export function proposeSource(
       const known = { ...context, nowMs, publishes: choices.publishes, isWaiting: value === null }
       const { guards, tested } = proposeTestedGuards({ confirmed: live, amount, time }, history, known, proposal)
       proposal.guards = guards
-      if (amount !== undefined && !isForFirstReaders)
+      if (amount !== undefined)
         proposal.confirmed = askAboutAnnounced(
           { confirmed: proposal.confirmed, guards },
           { ...choices, time, nowMs, ignoresAnnounced },

@@ -23,11 +23,7 @@ export type OpenResponse =
   | { format: 'csv'; source: CsvSource; csv?: never; page: Page; date?: TableDate | undefined }
 
 /** Opens a response in the chosen or the detected format. `nowMs` is the time of its request. @throws {Fault} `not_json`, `not_xml`, `not_csv`, `text_too_large`. */
-export function openResponse(
-  response: string,
-  choices: SourceChoices = {},
-  { isForFirstReaders = false, nowMs = Number.NaN } = {},
-): OpenResponse {
+export function openResponse(response: string, choices: SourceChoices = {}, { nowMs = Number.NaN } = {}): OpenResponse {
   const text = documentText(response)
   const sniffed = sniffFormat(text)
   if (text.trim() === '')
@@ -56,7 +52,7 @@ export function openResponse(
   const format = choices.format ?? (isJson ? 'json' : sniffed === 'xml' && !/^<\w+>[,;\t]/.test(text) ? 'xml' : 'csv')
   if (format !== 'csv') {
     const plain = format === 'json' ? { tree: parseResponse(text) } : openXml(text)
-    const opened = isForFirstReaders ? plain : (attempt(() => withJsonInText(plain)) ?? plain)
+    const opened = attempt(() => withJsonInText(plain)) ?? plain
     // The value may be such a text as a whole.
     const hasValue = (source: Source) => attempt(() => textAt(source, readPath(choices.value ?? '$'))) !== undefined
     return { format, plain, source: choices.value !== undefined && hasValue(plain) && !hasValue(opened) ? plain : opened }
@@ -65,8 +61,7 @@ export function openResponse(
   if (choices.headerRow === undefined && layout.headerRow > 0) layout.headerRow = findRowWithColumn(text, layout, choices.value)
   const undated = { ...layout, ...(layout.headerRow === 0 && { width }) }
   const plain = openCsv(text, undated, [])
-  const date =
-    isForFirstReaders || plain.columns.includes(TITLE_DATE) ? undefined : proposeTableDate(plain.around, undefined, { ...choices, nowMs })
+  const date = plain.columns.includes(TITLE_DATE) ? undefined : proposeTableDate(plain.around, undefined, { ...choices, nowMs })
   const dateLine = date?.chosen.pattern
   const csv = { ...undated, ...(dateLine !== undefined && { dateLine }) }
   const source = dateLine === undefined ? plain : (attempt(() => openCsv(text, csv, [])) ?? plain)

@@ -28,20 +28,18 @@ type Given = {
   response: OpenResponse
   text: string
   nowMs: number
-  omitsZoneField: boolean
-  isForFirstReaders: boolean
   listsUnchecked: boolean
 }
 
 /** Completes the choices with proposals, for the value at `clicked`. @throws {Fault} if a choice does not fit the response. */
 export function proposeConfirmed(
-  { response, text, nowMs, omitsZoneField, isForFirstReaders, listsUnchecked }: Given,
+  { response, text, nowMs, listsUnchecked }: Given,
   clicked: readonly Step[],
   choices: SourceChoices,
   findings: Findings,
 ): { confirmed: Confirmed; rows: ProposedRow[] } {
   const { source } = response
-  const { steps, list, lengths: ofValue } = proposePath(source, clicked, choices, findings, isForFirstReaders)
+  const { steps, list, lengths: ofValue } = proposePath(source, clicked, choices, findings)
   const fieldAt = (field: string) => readField(field, source, steps, list?.row)
   const textsAt = (texts: Record<string, string>) =>
     Object.fromEntries(Object.entries(texts).map(([field, text]) => [formatPath(fieldAt(field)), text]))
@@ -55,7 +53,7 @@ export function proposeConfirmed(
   if (list && !choices.where) askHowToFindRow(list, isColumn, choices, findings, reachesAhead(source, list.dateFields, list.rows, nowMs))
   const notes = list && (isAll || !filter.where) ? countNotes(source, steps, list) : {}
   const period =
-    list && !isAll && !isForFirstReaders && !list.time.some((field) => formatPath(field) in where)
+    list && !isAll && !list.time.some((field) => formatPath(field) in where)
       ? proposePeriod(source, list.time, list.rows, isColumn ? undefined : list.row)
       : {}
   if (period.period && isColumn)
@@ -84,7 +82,7 @@ export function proposeConfirmed(
     findings.doubts.push('The filter leaves only one row. Remove it to combine all rows.')
   const series = list?.time ?? []
   const ownFields = choices.time?.map(fieldAt) ?? (series.length > 0 ? series : proposeTimeFields(source, steps, row))
-  const timeFields = omitsZoneField ? ownFields : withZoneField(source, ownFields, row)
+  const timeFields = withZoneField(source, ownFields, row)
   const isDated = (each: Row) => series.length === 0 || isTimeText(timeTextOf(source, series, each))
   const data = table ? table.rows.filter(({ role }) => role === 'include').map((each) => each.row) : matching.filter(isDated)
   const ownTime =
@@ -92,9 +90,7 @@ export function proposeConfirmed(
       ? proposeTime(source, timeFields, list ? [...data, ...list.rows] : [undefined], { ...choices, nowMs }, findings)
       : undefined
   const current =
-    list && ownTime && !table && !isForFirstReaders
-      ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings)
-      : undefined
+    list && ownTime && !table ? proposeCurrent(source, { list, steps, data, time: ownTime, isColumn, nowMs }, choices, findings) : undefined
   const time = current?.time ?? ownTime
   if (!time && !choices.when) findings.doubts.push('This source has no time, so a run cannot tell whether its value is current.')
 

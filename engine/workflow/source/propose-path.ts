@@ -20,13 +20,7 @@ export interface ProposedPath {
  * Turns the path of a clicked value into one that finds it again tomorrow. An index becomes the item’s label, and a series becomes rows, of
  * which the newest is read. Only an item with neither keeps its position.
  */
-export function proposePath(
-  source: Source,
-  clicked: readonly Step[],
-  choices: SourceChoices,
-  findings: Findings,
-  isForFirstReaders = false,
-): ProposedPath {
+export function proposePath(source: Source, clicked: readonly Step[], choices: SourceChoices, findings: Findings): ProposedPath {
   // An XML element that occurs once is a list of one.
   if (
     source.isXml &&
@@ -60,7 +54,7 @@ export function proposePath(
   const byTime = choices.take === 'newest' || choices.take === 'oldest' || choices.take === 'current'
   const byPosition = choices.take === 'one' && choices.where !== undefined && Object.keys(choices.where).length === 0
   const dated = plain.filter((at) => (byTime ? lists.get(at)?.isDated : lists.get(at)?.time.length))
-  const innermost = dated.findLast((at) => !isForFirstReaders && lists.get(at)?.time.length) ?? dated[0]
+  const innermost = dated.findLast((at) => lists.get(at)?.time.length) ?? dated[0]
   const series = choices.take === 'all' || byPosition || (choices.entry === 'same' && innermost !== plain.at(-1)) ? undefined : innermost
   const inner = byPosition ? undefined : plain.at(-1)
   const rowAt = given >= 0 ? given : (series ?? inner ?? (wantsRows ? (tuples.at(-1) ?? objectOfRows(source, concrete, valueAt)) : -1))
@@ -72,7 +66,7 @@ export function proposePath(
     const filter = where.flatMap(({ steps: own, text }) =>
       own.length === at + 2 && typeof own[at + 1] === 'string' ? [[String(own[at + 1]), text] as const] : [],
     )
-    const outer = at < rowAt && !isForFirstReaders && !tuples.includes(at) ? lists.get(at) : undefined
+    const outer = at < rowAt && !tuples.includes(at) ? lists.get(at) : undefined
     const entry = outer && proposeEntry(source, steps, outer, choices, findings)
     if (at === rowAt) steps.push(ROW)
     else if (entry) steps.push(entry)

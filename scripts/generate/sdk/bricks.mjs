@@ -10,12 +10,12 @@ import { docComment, key, literal, typeOfObject, typeOfSchema } from './settings
  */
 
 const HEADER = `// Written by "npm run generate" from the catalogue. Do not edit.
-import { type Brick, brickFactory } from './brick'
+import { type Brick, brickFactory, type MigratedBrick } from './brick'
 import type { DeclaredInputs, Dynamic, DynamicInputs, DynamicPorts, Input, InputsArgument, KindFor, KindOf, Numbered, Output, ReaderOutputs, ValueKind } from './ports'
 `
 const BRICKS_DOCS = docComment(
   '',
-  'Every built-in brick, by name and version. A version never changes its results, so a program keeps its bundle id.',
+  'Every built-in brick, by name and version. The settings of an earlier version are migrated when the workflow is read.',
   '@example',
   "flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: oracle.price }))",
 )
@@ -24,28 +24,26 @@ const CONFIRMED_DOCS = docComment(
   'The setting `confirmed` of CSV, XML and JSON select, as `confirmSource` and `phat confirm` return it.',
 )
 
-/** Renders engine/sdk/bricks.gen.ts: one typed function for each version of each brick. @param {readonly Brick[]} bricks @param {Tools} tools */
+/** Renders engine/sdk/bricks.gen.ts: one function for each version of each brick. Only today’s is typed. @param {readonly Brick[]} bricks @param {Tools} tools */
 export function renderSdkBricks(bricks, tools) {
+  /** @type {string[]} */
   const interfaces = []
   const members = []
   const factories = []
-  for (const newest of bricks) {
-    const name = tools.brickName(newest.id)
-    const versions = [newest, ...(newest.earlier ?? [])].sort((a, b) => a.version - b.version)
-    /** Versions with equal settings share an interface. @type {Map<string, string>} */
-    const names = new Map()
-    const methods = versions.map((brick) => {
-      const signature = renderSignature(brick, tools, (body) => {
-        if (!names.has(body)) names.set(body, `${genericOf(name)}SettingsV${brick.version}`)
-        return String(names.get(body))
-      })
-      const deprecated =
-        brick !== newest && `@deprecated Still supported, but \`v${newest.version}\` corrects some of its results or catches more mistakes.`
-      return `${docComment('    ', brick.summary, deprecated)}    v${brick.version}${signature}\n`
+  for (const brick of bricks) {
+    const name = tools.brickName(brick.id)
+    const signature = renderSignature(brick, tools, (body) => {
+      interfaces.push(`interface ${genericOf(name)}Settings${body}\n`)
+      return `${genericOf(name)}Settings`
     })
-    interfaces.push(...[...names].map(([body, settings]) => `interface ${settings}${body}\n`))
-    members.push(`${docComment('  ', `${newest.title}: ${newest.summary}`)}  readonly ${name}: {\n${methods.join('')}  }\n`)
-    factories.push(`  ${name}: { ${versions.map(({ id, version }) => `v${version}: brickFactory('${id}', ${version})`).join(', ')} },\n`)
+    const versions = Array.from({ length: brick.version }, (_, at) => at + 1)
+    const deprecated = docComment('    ', `@deprecated Use \`v${brick.version}\`. \`phat upgrade FILE\` says what to edit.`)
+    const methods = [
+      ...versions.slice(0, -1).map((version) => `${deprecated}    v${version}: MigratedBrick\n`),
+      `${docComment('    ', brick.summary)}    v${brick.version}${signature}\n`,
+    ]
+    members.push(`${docComment('  ', `${brick.title}: ${brick.summary}`)}  readonly ${name}: {\n${methods.join('')}  }\n`)
+    factories.push(`  ${name}: { ${versions.map((version) => `v${version}: brickFactory('${brick.id}', ${version})`).join(', ')} },\n`)
   }
   const catalogue = `${BRICKS_DOCS}export const bricks: Bricks = {\n${factories.join('')}}\n`
   const confirmed = bricks.map((brick) => tools.settingsSchema(brick).properties?.confirmed).find(Boolean)

@@ -7,14 +7,13 @@ import type { Confirmed } from '@/bricks/kit/confirmed/schema'
 import { labelReader } from '@/bricks/kit/confirmed/select-rows'
 import { describePlace, type Location, type Row, rowsAt, type Source, textAt } from '@/bricks/kit/confirmed/source'
 import { isJsonObject } from '@/bricks/kit/json/json-fields'
-import { type ConfirmedSource, choicesOf, proposeSource, type ReaderLimits } from '@/engine/workflow/source'
+import { type ConfirmedSource, choicesOf, proposeSource } from '@/engine/workflow/source'
 import { childOf, locate, marksOf, pathIn, withLeading } from '../response/marks'
 import { columnsIn, keysIn } from '../response/outline'
 import type { Change } from '../response/view'
 
 /** An earlier confirmation of a source, with its response if the workflow stores it. */
 export interface Earlier extends Pick<ConfirmedSource, 'format' | 'confirmed' | 'combine'> {
-  limits?: ReaderLimits | undefined
   sample: string | undefined
 }
 
@@ -51,12 +50,9 @@ export function compareResponses(earlier: Earlier, text: string, source: Source 
 }
 
 /** Reads the response as a run does, and returns its fault. */
-export function findDeparture(
-  { format, confirmed, limits }: Pick<Earlier, 'format' | 'confirmed' | 'limits'>,
-  text: string,
-): FaultData | undefined {
+export function findDeparture({ format, confirmed }: Pick<Earlier, 'format' | 'confirmed'>, text: string): FaultData | undefined {
   try {
-    readConfirmed(openConfirmed(text, format, confirmed, limits), confirmed, Date.now())
+    readConfirmed(openConfirmed(text, format, confirmed), confirmed, Date.now())
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.toJSON()

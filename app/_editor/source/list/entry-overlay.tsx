@@ -32,8 +32,8 @@ export function EntryOverlay({ node: id, entry, refused }: { node: string; entry
     if (!stored?.confirmed) return undefined
     const source = { ...stored, confirmed: stored.confirmed }
     const recorded = refused && recording ? recordedResponseOf(source, recording) : undefined
-    return { ...source, sample: sampleOf(graph, sampleKeyOf(source)), recorded, limits: peers?.limits }
-  }, [graph, stored, refused, recording, peers])
+    return { ...source, sample: sampleOf(graph, sampleKeyOf(source)), recorded }
+  }, [graph, stored, refused, recording])
   const target = useMemo(() => addressTargetOf(node, entry, peers), [node, entry, peers])
   if (!node) return null
   const close = () => store.getState().set({ overlay: undefined })

@@ -20,8 +20,6 @@ import {
   priceEntriesIn,
   proposeAbsoluteSpread,
   proposeSource,
-  type ReaderLimits,
-  readerLimitsOf,
   sourcesIn,
 } from '@/engine/workflow/source'
 import type { DryRun } from '../../state/dry-run'
@@ -39,7 +37,6 @@ export interface Peers {
   maxAgeMs?: number | undefined
   /** Set if the brick’s version applies every range as a typed one. */
   hasFixedRanges?: boolean
-  limits?: ReaderLimits
   /** Set if confirming may give the brick an absolute spread. A price needs none. */
   canSetSpread?: boolean
   /** The brick’s pair, and the quote currency of the source that is confirmed again. */
@@ -68,11 +65,11 @@ export function rememberPrice(entry: PriceEntry, pair: string, price: string): v
 }
 
 /** Reads a source’s number from a response, even while its condition is not met. */
-export function amountIn(source: Omit<ConfirmedSource, 'request'>, text: string, limits?: ReaderLimits): string | undefined {
+export function amountIn(source: Omit<ConfirmedSource, 'request'>, text: string): string | undefined {
   const { when: _, ...confirmed } = source.confirmed
   if (!givesNumber(source)) return undefined
   try {
-    const { value } = readConfirmed(openConfirmed(text, source.format, confirmed, limits), confirmed, Date.now())
+    const { value } = readConfirmed(openConfirmed(text, source.format, confirmed), confirmed, Date.now())
     return Array.isArray(value) ? combineRows(value, source.combine) : value?.toString()
   } catch (error) {
     if (error instanceof Fault) return undefined
@@ -88,7 +85,6 @@ const unitOf = ({ confirmed, combine, invert }: Omit<ConfirmedSource, 'request'>
 /** Returns the sources of a brick except the one at `entry`, with their amounts in the last dry run or else when they were confirmed. */
 export function peersOf(graph: Graph, list: GraphNode, entry?: number, run?: DryRun): Peers {
   const { id, config } = list
-  const limits = readerLimitsOf(list)
   const others = sourcesIn(config).flatMap((source, at) => (source && at !== entry ? [source] : []))
   const done = run?.state === 'done' && !run.sample ? run : undefined
   const ran = done?.graph.nodes.find((node) => node.id === id)?.config ?? {}
@@ -100,7 +96,7 @@ export function peersOf(graph: Graph, list: GraphNode, entry?: number, run?: Dry
     if (isConverted(source)) return undefined
     const key = sampleKeyOf(source)
     const sample = sampleOf(graph, key)
-    const amount = (sample && amountIn(source, sample, limits)) || confirmedAmounts.get(key)
+    const amount = (sample && amountIn(source, sample)) || confirmedAmounts.get(key)
     return source.invert ? inverseOf(amount) : amount
   }
   const entries = Array.isArray(config.sources) ? config.sources : []
@@ -120,7 +116,6 @@ export function peersOf(graph: Graph, list: GraphNode, entry?: number, run?: Dry
     unit: config.pair ? undefined : others.map(unitOf).find(Boolean),
     maxAgeMs: others.map(({ guards }) => guards.maxAgeMs).findLast(Boolean),
     hasFixedRanges: !canProposeRange(list),
-    limits,
     canSetSpread: !config.pair,
     pair: config.pair,
     quote: entry === undefined ? undefined : sourcesIn(config)[entry]?.quote,

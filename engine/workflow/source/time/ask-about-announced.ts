@@ -4,7 +4,6 @@ import { isValueDate } from '../../../../bricks/kit/sources/check-guards'
 import { readTimestamp } from '../../../../bricks/kit/time/timestamp'
 import type { OptionalQuestion, SourceChoices } from '../choices'
 import type { Guards } from '../propose-guards'
-import type { ReaderLimits } from '../reader-limits'
 
 const OPTIONS: OptionalQuestion['options'] = [
   { label: 'On that day', choices: { announced: 'wait' } },
@@ -14,7 +13,12 @@ const OPTIONS: OptionalQuestion['options'] = [
 /** Asks when a value that is dated ahead applies. Returns the settings with the answer, or with `wait` if this value is dated ahead. */
 export function askAboutAnnounced(
   source: { confirmed: Confirmed; guards: Guards },
-  { time, nowMs, announced, ignoresAnnounced }: { time: string | null; nowMs: number } & Pick<SourceChoices, 'announced'> & ReaderLimits,
+  {
+    time,
+    nowMs,
+    announced,
+    ignoresAnnounced,
+  }: { time: string | null; nowMs: number; ignoresAnnounced?: boolean | undefined } & Pick<SourceChoices, 'announced'>,
   { doubts, optionalQuestions }: { doubts: string[]; optionalQuestions: OptionalQuestion[] },
 ): Confirmed {
   const { confirmed } = source
@@ -22,7 +26,7 @@ export function askAboutAnnounced(
   if (!confirmed.time || !dated || !mayAnnounce(source) || !isValueDate(dated, source)) return confirmed
   const isAhead = isAnnounced(dated, source, nowMs)
   if (ignoresAnnounced) {
-    if (isAhead) doubts.push(`The date ${time} has not begun, but this brick uses the value at once. Version 2 of Sources can wait for it.`)
+    if (isAhead) doubts.push(`The date ${time} has not begun, but this brick uses the value at once. Sources can wait for it.`)
     return confirmed
   }
   if (isAhead && !announced)

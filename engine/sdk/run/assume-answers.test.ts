@@ -33,13 +33,6 @@ test.each([
   expect(await read(readers[0], structuredClone(named.settings), response)).toMatchObject({ value })
 })
 
-test('a newer reader keeps the time that only it can read, and edited settings are not replaced', async () => {
-  const { settings } = await confirmSource({ response: embedded }, { value: '$.price' }, { nowMs })
-  expect(await read('jsonSelect.v6', settings, embedded)).toMatchObject({ time: expect.stringContaining('2026-12-16T14:00') })
-  settings.confirmed.value.unit = 'EUR'
-  expect(bricks.jsonSelect.v5(settings).settings).toEqual(settings)
-})
-
 test('the question about future rows is a doubt, unless a newer reader is named or a wrong row would be read', async () => {
   const future = expect.stringContaining('reach into the future')
   const asked = { ok: false, questions: [{ text: future }] }
@@ -50,8 +43,7 @@ test('the question about future rows is a doubt, unless a newer reader is named 
 })
 
 test.each([
-  [forecast, '$[1].price', 'jsonSelect.v5'],
-  [embedded, '$.meta.bid', 'jsonSelect.v5'],
+  [months, '2026-11', 'jsonSelect.v7'],
   [embedded, '$.price', 'csv.v4'],
 ])('a reader that cannot read the value is refused (%#)', async (response, value, reader) => {
   expect(await confirmSource({ response }, { value }, { nowMs, reader })).toMatchObject({ ok: false, reason: { code: 'bad_confirmation' } })
@@ -81,56 +73,16 @@ test.each([
   ['27.9', '27.9'],
   ['1.08<small>5</small>', '1.085'],
   ['27<span class="c">90</span>', '2790'],
-])('without a reader, every version reads the cell %s as it was confirmed, even with stored settings', async (cell, value) => {
+  ['27.9<a href="#note-4">4</a>', '27.9'],
+])('without a reader, Sources and CSV read the cell %s as it was confirmed, even with stored settings', async (cell, value) => {
   const source = await confirmSource({ response: pageWith(cell) }, BETA, { nowMs })
   expect(source.value).toBe(value)
-  for (const reader of ['sources.v1', 'sources.v2', 'csv.v4', 'csv.v5'])
+  for (const reader of ['sources.v3', 'csv.v6'])
     for (const each of [source, structuredClone(source)]) expect(await outcomeOf(reader, each, pageWith(cell)), reader).toBe(value)
 })
 
-test.each([
-  ['27.9<a href="#note-4">4</a>', '27.9', '27.94'],
-  ['27<a href="#note-4">4</a>', '27', '274'],
-])('without a reader, no version writes another number for %s, even with stored settings', async (cell, value, joined) => {
-  const response = pageWith(cell)
-  const source = await confirmSource({ response }, BETA, { nowMs })
-  expect(source.doubts).toContainEqual(expect.stringContaining(`read ${joined} instead of ${value}`))
-  for (const each of [source, structuredClone(source)]) {
-    for (const reader of ['sources.v2', 'csv.v5']) expect(await outcomeOf(reader, each, response), reader).toBe(value)
-    for (const reader of ['sources.v1', 'csv.v4']) expect(await outcomeOf(reader, each, response), reader).toBe('bad_confirmation')
-  }
-})
-
-test.each([
-  ['split digits', pageWith('1.08<small>5</small>'), BETA],
-  ['a value that is dated ahead', tomorrow, DATED],
-])('without a reader, each version of Sources gets its own settings for %s', async (_, response, choices) => {
-  const unnamed = await confirmSource({ response }, choices, { nowMs })
-  expect(unnamed.doubts).toContainEqual(expect.stringContaining('0.4.0 refuse a stored copy'))
-  for (const version of ['v1', 'v2']) {
-    const named = await confirmSource({ response }, choices, { nowMs, reader: `sources.${version}` })
-    expect(bricks.sources[version](settingsFor('sources', unnamed)).settings.sources[0].confirmed).toEqual(named.settings.confirmed)
-  }
-})
-
-test.each([
-  ['split digits', pageWith('1.08<small>5</small>'), BETA],
-  ['a footnote', pageWith('27.9<a href="#note-4">4</a>'), BETA],
-  ['both', pageWith('1.08<small>5</small><a href="#note-4">4</a>'), BETA],
-  ['a value that is dated ahead', tomorrow, DATED],
-])('without a reader, Sources 2 gets its own settings for %s from a stored copy', async (_, response, choices) => {
-  const stored = JSON.parse(JSON.stringify(await confirmSource({ response }, choices, { nowMs })))
-  const named = await confirmSource({ response }, choices, { nowMs, reader: 'sources.v2' })
-  expect(bricks.sources.v2(settingsFor('sources', stored)).settings.sources[0].confirmed).toEqual(named.settings.confirmed)
-})
-
-test.each(['v5', 'v6'])('without a reader, JSON select %s gets no field that a node of 0.4.0 refuses', async (version) => {
-  const { settings } = await confirmSource({ response: tomorrow }, DATED, { nowMs })
-  expect(JSON.stringify(bricks.jsonSelect[version](settings).settings)).not.toContain('announced')
-})
-
-test('without a reader, a choice to wait is kept, and a doubt says which version follows it', async () => {
+test('without a reader, a choice to wait is kept, and a doubt says which brick follows it', async () => {
   const { settings, doubts } = await confirmSource({ response: tomorrow }, { ...DATED, announced: 'wait' }, { nowMs })
   expect(settings.confirmed.time.announced).toBe('wait')
-  expect(doubts).toContainEqual(expect.stringContaining('Only sources.v2 and later wait'))
+  expect(doubts).toContainEqual(expect.stringContaining('Only Sources waits'))
 })
