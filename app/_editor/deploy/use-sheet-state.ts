@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { THROWAWAY } from '@/app/_features/wallet'
 import { bricks } from '@/bricks'
 import { contentOf, listRefilteredLists } from '@/engine/analysis/consequences'
-import { catalogueOf, graphSchema, readBundle } from '@/engine/core'
+import { catalogueOf, graphSchema, loadBundle } from '@/engine/core'
 import { useStressCheck } from './checks/stress-check'
 import { listConsequences } from './consequences/list-consequences'
 import { useRehearsal } from './rehearsal/use-rehearsal'
@@ -56,7 +56,7 @@ export function useSheetState(props: FormSheetProps) {
   const stress = useStressCheck(graph)
   const rehearsal = useRehearsal(upgrade?.id, deploying.rehearsedTerms && { graph, ...deploying.rehearsedTerms })
   const content = useMemo(() => contentOf(graph), [graph])
-  const runningContent = useMemo(() => (runningBundle ? readBundle(runningBundle).content : undefined), [runningBundle])
+  const runningContent = useMemo(() => (runningBundle ? loadBundle(runningBundle, catalogue).content : undefined), [runningBundle])
   const refiltered = useMemo(() => {
     const versions = runningContent && content && { was: runningContent, now: content }
     return versions && listRefilteredLists(versions).length > 0 ? versions : undefined

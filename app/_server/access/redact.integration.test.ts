@@ -282,7 +282,7 @@ test.each([
   expect(Fault.from(error).toJSON()).toEqual(faultAt('[hidden]').toJSON())
 })
 
-test.each(['safe_too_wide', 'enclave_outdated', 'settings_lost', 'value_misread'])(
+test.each(['safe_too_wide', 'enclave_outdated', 'settings_lost', 'bricks_changed'])(
   'no list, page or incident tells a guest of %s',
   async (cause) => {
     const findings = [{ cause }, { cause: 'source_gone' }]

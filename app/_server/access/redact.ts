@@ -56,7 +56,7 @@ function forGuest({ watch, notices, ...deployment }: Deployment): Deployment {
 }
 
 /** These findings would point an attacker to a weakness, so guests do not see them. */
-const WEAKNESSES = ['safe_too_wide', 'enclave_outdated', 'settings_lost', 'value_misread']
+const WEAKNESSES = ['safe_too_wide', 'enclave_outdated', 'settings_lost', 'bricks_changed', 'workflow_outdated']
 const isPublic = ({ cause }: { cause: string }) => !WEAKNESSES.includes(cause)
 const withoutWeaknesses = <Summary extends Pick<Deployment, 'health'>>(one: Summary): Summary => ({
   ...one,

@@ -1,6 +1,6 @@
 import type { Brick } from '@/bricks/kit'
 import type { FormField } from '@/bricks/kit/types/form-field'
-import { type BundleContent, findBrick, nameBricks, readBundle, secretNeeds, usesDemoData } from '@/engine/core'
+import { type BundleContent, findBrick, loadBundle, nameBricks, secretNeeds, usesDemoData } from '@/engine/core'
 import { listAccounts, type StepAccount, type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
@@ -56,7 +56,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
     ids.filter((id) => !factsCache.has(id)),
   )
   for (const [id, text] of texts) {
-    const { content } = readBundle(text, id)
+    const { content } = loadBundle(text, catalogue, id)
     const trigger = triggerOf(content, catalogue)
     const step = content.plan.steps.find(({ part }) => part === 'trigger')
     const brick = step && findBrick(catalogue, step.brick, step.version)

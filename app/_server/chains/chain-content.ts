@@ -1,10 +1,11 @@
 import { zeroHash } from 'viem'
 import * as z from 'zod'
 import { hex32, type RouteCall, type RouteResult, type relayedSchema, type routes, type transactionPurposeSchema } from '@/app/_schemas'
-import { quorumOf, readBundle } from '@/engine/core'
+import { loadBundle, quorumOf } from '@/engine/core'
 import { type Engine, formatDaysLeft, largestOf, randomnessAddress } from '@/engine/server'
 import type { Nonce, Spending } from '@/prisma/client/client'
 import { bundleTexts } from '../bundles/bundles'
+import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { viewTargetsOn } from '../deployments/target-views'
 import { installation } from '../installation'
@@ -69,7 +70,7 @@ async function feedsOn(db: Database, chain: string): Promise<ChainContent['feeds
       const version = versions.get(row.id)
       const text = texts.get(version?.bundleId ?? '')
       if (!version || text === undefined) return []
-      const { content } = readBundle(text, version.bundleId)
+      const { content } = loadBundle(text, catalogue, version.bundleId)
       const views = await viewTargetsOn(content, version.act.terms, hex32.parse(row.id), new Map([[chain, findChain(chain)]]))
       return views.flatMap(({ node, address, feed }) =>
         feed ? [{ deployment: { id: row.id, name: row.name }, node, address, description: feed.description, now: feed.now }] : [],

@@ -1,8 +1,9 @@
 import { formatUnits } from 'viem'
 import { hex32 } from '@/app/_schemas'
-import { readBundle } from '@/engine/core'
+import { loadBundle } from '@/engine/core'
 import { answerOf, requestContractOf } from '@/engine/server'
 import { bundleTexts } from '../bundles/bundles'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
@@ -63,9 +64,9 @@ async function listRouters(chain: string) {
   return deployments.flatMap((deployment) => {
     const version = versions.get(deployment.id)
     const text = texts.get(version?.bundleId ?? '')
-    // A cheap text search skips most bundles first, because `readBundle` verifies a hash.
+    // A cheap text search skips most bundles first, because `loadBundle` verifies a hash.
     if (!version || !text?.includes('"functions"')) return []
-    const { content } = readBundle(text, version.bundleId)
+    const { content } = loadBundle(text, catalogue, version.bundleId)
     const answer = answerOf(content)
     if (answer?.protocol !== 'functions' || answer.chain !== chain) return []
     const address = requestContractOf(content, version.act.terms, hex32.parse(deployment.id))

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { type Deployment, deploymentSchema } from '@/app/_schemas'
 import { listUnconfirmedLists, listUnguardedSources } from '@/engine/analysis/consequences'
-import { addressOf, readBundle, sourceRolesOf, usesDemoData } from '@/engine/core'
+import { addressOf, loadBundle, sourceRolesOf, usesDemoData } from '@/engine/core'
 import { type ChecklistFacts, sourceStepsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { viewDeployment } from '../deployments/deployments'
@@ -19,7 +19,7 @@ export async function readChecklistFacts(id: Hex): Promise<ChecklistFacts | unde
   const [version] = deployment.versions
   if (!deployment.hasChecklist || !version) return undefined
   const { terms } = withTerms(version.signed.act, id)
-  const bundle = readBundle(deployment.bundle)
+  const bundle = loadBundle(deployment.bundle, catalogue)
   const { content } = bundle
   const chainIds = [...deployment.chains, ...(deployment.substrateChains ?? [])].filter((chain) => !isEmbeddedChain(chain))
   const [chains, isThrowaway, approvers, channel, safeguards, safeFindings, trial] = await Promise.all([

@@ -6,14 +6,15 @@ import {
   type Bundle,
   deployedName,
   formerOwnerOf,
+  loadBundle,
   type OwnerAct,
-  readBundle,
   type SignedAct,
   signedActSchema,
   withoutPins,
 } from '@/engine/core'
 import type { DeployRequest } from '@/engine/server'
 import { bundleToDeploy, requireBundle } from '../bundles/compile'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { addRequestFacts } from '../http/request-facts'
 import { installation } from '../installation'
@@ -171,7 +172,7 @@ export async function prepareKeptVersion({ signed: { act }, workflowId, cipherte
     ...(source !== 'bundle' && { drawing: graph }),
     ciphertexts,
   }
-  return { ...(await withWarnings(act, readBundle(version.bundleText), version)), graph }
+  return { ...(await withWarnings(act, loadBundle(version.bundleText, catalogue), version)), graph }
 }
 
 async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployRequest, 'signed'>) {
@@ -202,7 +203,7 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
 async function runningVersionOf(act: OwnerAct) {
   if (act.action !== 'upgrade' || (await database().deployment.count({ where: { id: act.deployment } })) === 0) return undefined
   const newest = newestVersionOf(await findDeployment(database(), act.deployment))
-  return { content: readBundle(newest.text).content, terms: newest.act.terms }
+  return { content: loadBundle(newest.text, catalogue).content, terms: newest.act.terms }
 }
 
 /** Returns the workflow id of the deployment that a signed act names. */

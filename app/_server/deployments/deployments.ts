@@ -9,8 +9,8 @@ import {
   generationOf,
   isSafeWatchSubject,
   keyChangesSchema,
+  loadBundle,
   ownerKeySchema,
-  readBundle,
   secretNeeds,
   signedActSchema,
 } from '@/engine/core'
@@ -52,7 +52,7 @@ export async function viewDeployment(id: Deployment['id']): Promise<RouteResult<
   const { terms } = newest.act
   // The terms of a recovered deployment were signed for its former installation, and further acts are signed for this one.
   const { instance } = row.transfer ? signedActSchema.parse(row.transfer).act : newest.act
-  const { content, text } = readBundle(newest.text, newest.bundleId)
+  const { content, text } = loadBundle(newest.text, catalogue, newest.bundleId)
   const { workflow } = row
   const { chains, substrateChains } = installation()
   const versions = row.versions.map(({ n, bundleCid, revision, createdMs, signedAct }) => ({

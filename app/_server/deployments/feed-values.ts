@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { RouteCall, RouteResult, routes, SourceLine } from '@/app/_schemas'
 import { familyOf } from '@/bricks/kit/chains/chain-id'
-import { readBundle, signedActSchema, unwrittenFeedSchema } from '@/engine/core'
+import { loadBundle, signedActSchema, unwrittenFeedSchema } from '@/engine/core'
 import { createLruCache, createSourceValueReader, feedAttributeKey } from '@/engine/server'
 import { bundleTexts } from '../bundles/bundles'
 import { catalogue } from '../catalogue'
@@ -141,7 +141,7 @@ async function loadVersions(db: Database, deploymentId: Hex, versions: readonly 
     rows.flatMap(({ n, bundleCid, signedAct }) => {
       const text = texts.get(bundleCid)
       if (text === undefined) return []
-      const { content } = readBundle(text, bundleCid)
+      const { content } = loadBundle(text, catalogue, bundleCid)
       const { terms } = withTerms(signedActSchema.parse(signedAct).act, deploymentId)
       const known = createLruCache<Pick<WrittenValue, 'unit' | 'band'>>(content.settlements.length)
       const describe = (node: string) =>

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { openItemListSchema } from '@/app/_schemas'
-import { readBundle, withBrickTitles } from '@/engine/core'
+import { loadBundle, withBrickTitles } from '@/engine/core'
 import { deliverableUntilMs, FENCE_KEY, isSlotTaken, mayRepeatWork, paydayOfItem } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { catalogue } from '../catalogue'
@@ -107,7 +107,7 @@ async function findSteps(runIds: readonly string[]) {
   const rows = await database().$queryRaw`select (select text from bundle where cid = v.bundle_cid) as text, array_agg(r.id::text) as runs
     from run r join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version
     where r.id = any(${runIds}::text[]) group by v.bundle_cid`
-  return bundlesSchema.parse(rows).map(({ text, runs }) => ({ runs, steps: readBundle(text).content.plan.steps }))
+  return bundlesSchema.parse(rows).map(({ text, runs }) => ({ runs, steps: loadBundle(text, catalogue).content.plan.steps }))
 }
 
 /** Whether an extra run could repeat work. It would run the newest version, whichever version has opened an item. */
@@ -115,7 +115,7 @@ export async function wouldRunRepeatWork(id: string): Promise<boolean> {
   const rows = await database().$queryRaw`select b.text from deployment d
     join deployment_version v on v.deployment_id = d.id and v.n = d.version join bundle b on b.cid = v.bundle_cid where d.id = ${id}`
   const [bundle] = z.array(z.object({ text: z.string() })).parse(rows)
-  return !bundle || mayRepeatWork(readBundle(bundle.text).content, catalogue)
+  return !bundle || mayRepeatWork(loadBundle(bundle.text, catalogue).content, catalogue)
 }
 
 /** Lists a deployment’s open items, newest run first. @throws {Fault} `deployment_unknown`. */

@@ -2,8 +2,9 @@ import * as z from 'zod'
 import type { DeploymentStatistics, RouteCall, RouteResult, routes } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import { DAY_MS } from '@/bricks/kit/time/day'
-import { readBundle } from '@/engine/core'
+import { loadBundle } from '@/engine/core'
 import { MAX_SAMPLE_GAP_MS } from '@/engine/server'
+import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { findDeployment } from './deployments'
 import { findOngoingOutage } from './engine-outage'
@@ -20,7 +21,7 @@ const spentSchema = z.array(z.object({ day: z.int(), chain: z.string(), wei: z.s
 export async function getDeploymentStatistics({ params: { id } }: RouteCall<typeof routes.getDeploymentStatistics>): Promise<Statistics> {
   const db = database()
   const deployment = await findDeployment(db, id)
-  const { content } = readBundle(deployment.bundle.text, deployment.bundle.cid)
+  const { content } = loadBundle(deployment.bundle.text, catalogue, deployment.bundle.cid)
   const [days, sources, outage, stored] = await Promise.all([
     findDays(db, deployment),
     findSourceStatistics(db, deployment, content),

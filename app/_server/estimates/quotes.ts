@@ -7,9 +7,9 @@ import {
   type DeploymentTerms,
   deploymentIdOf,
   generationOf,
+  loadBundle,
   operatorsOf,
   quorumOfTerms,
-  readBundle,
 } from '@/engine/core'
 import { checkTokenDecimals, crashWarnings, deliveryGasOf } from '@/engine/server'
 import { compareBundles } from '../bundles/compare-bundles'
@@ -80,7 +80,7 @@ export async function quote(
   const [{ id: instance, rosterSize }, roster] = await Promise.all([engine.instance(), engine.roster()])
   const owner = key === undefined ? null : await readOwner(key)
   const before = deployment === undefined ? null : newestVersionOf(await findDeployment(database(), deployment))
-  const running = before && { bundle: readBundle(before.text), terms: before.act.terms }
+  const running = before && { bundle: loadBundle(before.text, catalogue), terms: before.act.terms }
   await checkQuotedTerms(content, requested, running?.terms)
   const replacesOwner = before !== null && owner !== null && owner.key !== before.act.owner
   const seals = await quoteSeals(content, requested, running?.terms, { deploymentId: deployment, replacesOwner })

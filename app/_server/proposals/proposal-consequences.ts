@@ -7,8 +7,9 @@ import {
   sharedTexts,
   splitFirstSentence,
 } from '@/engine/analysis/consequences'
-import { harmOf, type OwnerAct, readBundle } from '@/engine/core'
+import { harmOf, loadBundle, type OwnerAct } from '@/engine/core'
 import { createLruCache, type ProposalView } from '@/engine/server'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { withConsumerWarnings } from '../deployments/warnings/consumer-warnings'
 import { termsWarnings } from '../deployments/warnings/terms-warnings'
@@ -29,8 +30,8 @@ export async function consequencesOf(
   if (act.action !== 'upgrade' || !('terms' in replaced)) return []
   const [consumer] = (await findConsumers(database(), [act.deployment])).values()
   return cache.once(JSON.stringify([id, consumer]), () => {
-    const was = { terms: replaced.terms, content: readBundle(before.bundle).content }
-    const now = { terms: act.terms, content: readBundle(after.bundle).content }
+    const was = { terms: replaced.terms, content: loadBundle(before.bundle, catalogue).content }
+    const now = { terms: act.terms, content: loadBundle(after.bundle, catalogue).content }
     const { chains, substrateChains } = installation()
     const named = [...chains.values(), ...substrateChains.values()].map(({ settings: { id, name, local } }) => ({ id, name, local }))
     const confirmed = withConsumerWarnings(termsWarnings(now, was, named), { ...now, consumer }, { ...was, consumer }, [])
@@ -50,8 +51,10 @@ export async function safeConsequencesOf(
   { before, after }: Record<'before' | 'after', { bundle: string }>,
 ): Promise<ProposedConsequence[]> {
   if (act.action !== 'upgrade') return []
-  const grants = await checkDraftGrants(act.deployment, act.terms, () => readBundle(after.bundle).content)
-  const repeats = usesSafe(act.terms) ? await otherJobWarnings(readBundle(after.bundle).content, readBundle(before.bundle).content) : []
+  const grants = await checkDraftGrants(act.deployment, act.terms, () => loadBundle(after.bundle, catalogue).content)
+  const repeats = usesSafe(act.terms)
+    ? await otherJobWarnings(loadBundle(after.bundle, catalogue).content, loadBundle(before.bundle, catalogue).content)
+    : []
   return describeSafes(grants, repeats)
 }
 

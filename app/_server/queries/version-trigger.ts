@@ -1,7 +1,8 @@
 import { hex32 } from '@/app/_schemas'
-import { readBundle, signedActSchema } from '@/engine/core'
+import { loadBundle, signedActSchema } from '@/engine/core'
 import { createLruCache, requestContractOf } from '@/engine/server'
 import { bundleFacts, type ChainTrigger } from '../bundles/bundles'
+import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 
 /** One version of a deployment. */
@@ -27,7 +28,7 @@ export async function findChainTrigger(db: Database, { deploymentId, n, bundleCi
       include: { bundle: true },
     })
     const { act } = signedActSchema.parse(signedAct)
-    const { content } = readBundle(bundle.text, bundleCid)
+    const { content } = loadBundle(bundle.text, catalogue, bundleCid)
     const address = 'terms' in act ? requestContractOf(content, act.terms, hex32.parse(deploymentId)) : undefined
     return { ...trigger, watch: { ...watch, address: address ?? watch.address } }
   })

@@ -5,10 +5,10 @@ import { hexSchema } from '@/bricks/kit/chains/hex'
 import {
   generationOf,
   lastingTermsOf,
+  loadBundle,
   MAX_RECORDING_BYTES,
   REHEARSED_RUNS,
   type Rehearsal,
-  readBundle,
   rehearsalSchema,
   rehearse,
 } from '@/engine/core'
@@ -39,7 +39,7 @@ export async function performRehearsal({ deployment, body: { graph, ...given } }
   const bundle = bundleToDeploy(graph)
   // Targets that cannot be resolved are refused even if the deployment has no runs.
   resolveTargets(bundle.content, terms, deployment, engine.chains)
-  const versions = { running: { number: n, bundle: readBundle(text), terms: act.terms }, next: { bundle, terms } }
+  const versions = { running: { number: n, bundle: loadBundle(text, catalogue), terms: act.terms }, next: { bundle, terms } }
   const rehearsal = await rehearse({
     ...versions,
     catalogue,

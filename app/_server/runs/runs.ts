@@ -13,7 +13,7 @@ import {
   settlementStatusSchema,
 } from '@/app/_schemas'
 import { type Hex, readSettings } from '@/bricks/kit'
-import { findBrick, foldFailedDeliveries, missingReports, parseRunEvent, readBundle, signedActSchema } from '@/engine/core'
+import { findBrick, foldFailedDeliveries, loadBundle, missingReports, parseRunEvent, signedActSchema } from '@/engine/core'
 import { mergeAttestations, mergeEvents, readPacked, SAFE_CALLS_ADDRESS, type SignedCalls, unknownRun } from '@/engine/server'
 import type { Effect } from '@/prisma/client/client'
 import { hiddenDeployments } from '../access/hidden'
@@ -59,7 +59,7 @@ function describePayload(
   bundle: { cid: string; text: string },
   { slot, payload }: { slot: number; payload: string },
 ): RunSettlement['answer'] {
-  const { settlements, plan } = readBundle(bundle.text, bundle.cid).content
+  const { settlements, plan } = loadBundle(bundle.text, catalogue, bundle.cid).content
   const point = settlements.find((one) => one[kind] && one.slot === Math.floor(slot / SLOTS_PER_STEP))
   const step = plan.steps.find(({ id }) => id === point?.node)
   const brick = step && findBrick(catalogue, step.brick, step.version)
@@ -135,7 +135,7 @@ export async function readRun(
     versionFeeds.groupAt(slot) ? [] : slot,
   )
   const rejected = groupFeeds.flat().find((feed) => feed?.outcome === 'rejected')?.node
-  const { content } = readBundle(version.bundle.text, version.bundleCid)
+  const { content } = loadBundle(version.bundle.text, catalogue, version.bundleCid)
   const effects = run.effects.map((row) => {
     const write = content.plan.steps.find(({ id, after }) => after !== undefined && (id === row.step || after === row.step))?.after
     return { ...toRunEffect(row), ...(write !== undefined && { write }) }

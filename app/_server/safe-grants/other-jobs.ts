@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type BundleContent, readBundle } from '@/engine/core'
+import { type BundleContent, loadBundle } from '@/engine/core'
 import {
   derivesSameIds,
   type HashedItem,
@@ -84,7 +84,7 @@ async function findJobsOfSafe(own: StepAccount): Promise<OtherJob[]> {
     orderBy: { createdMs: 'desc' },
   })
   return rows.flatMap(({ n, bundle, deployment }) => {
-    const { content } = readBundle(bundle.text)
+    const { content } = loadBundle(bundle.text, catalogue)
     return listAccounts(content, catalogue).map((account) => ({
       content,
       account,

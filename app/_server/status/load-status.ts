@@ -1,6 +1,7 @@
 import { worstState } from '@/app/_features/status/state'
 import { deploymentSchema, hex32, type PublicStatus, publicStatusSchema } from '@/app/_schemas'
-import { readBundle } from '@/engine/core'
+import { loadBundle } from '@/engine/core'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { getDeployment } from '../deployments/deployments'
 import { findDays } from '../deployments/statistics'
@@ -42,7 +43,7 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     findAccounts(db, id),
   ])
   const state = deploymentStateOf(health)
-  const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs)
+  const listed = listFeeds(deployment, loadBundle(deployment.bundle, catalogue, deployment.bundleId).content, state, asOfMs)
   const writes = await findRecentWrites(db, id, listed)
   const shownWrites = listed.map((feed) => findShownWrite(writes, feed))
   // The feeds of a group share their reports.

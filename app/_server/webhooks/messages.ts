@@ -2,10 +2,11 @@ import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { deploymentParams, type RouteCall, type RouteReply, type RouteResult, routes } from '@/app/_schemas'
 import { type CallerAnswer, Fault, type HandshakeResponse, type Hex } from '@/bricks/kit'
-import { readBundle } from '@/engine/core'
+import { loadBundle } from '@/engine/core'
 import { log } from '@/engine/host/telemetry'
 import { type IncomingWebhook, messageTooLarge, type WebhookResult } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { deliveryOf, findDeployment } from '../deployments/deployments'
 import { joinChunks } from '../http/body'
@@ -141,7 +142,7 @@ export async function sendTestMessage(
   const { ownerKey, bundle } = await findDeployment(database(), id)
   if (ownerKey !== owner)
     throw new Refusal('act_foreign', 'The deployment belongs to another owner.', 'Sign in with the account that deployed it.')
-  const found = deliveryOf(readBundle(bundle.text, bundle.cid).content)
+  const found = deliveryOf(loadBundle(bundle.text, catalogue, bundle.cid).content)
   if (!found) throw new Refusal('no_hook', 'This deployment has no webhook trigger.', 'Give its workflow a trigger such as Webhook.')
   const { delivery, config } = found
   const name = delivery.secret(config)

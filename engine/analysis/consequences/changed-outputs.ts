@@ -1,4 +1,4 @@
-import { canonicalJson, inputPorts } from '../../../bricks/kit'
+import { inputPorts } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { sourcesOf } from '../dry-run/sources-of'
 import type { ConsequenceText, NamedFeed, VersionConsequence } from './consequence'
@@ -108,12 +108,9 @@ function describeRemoval(step: BundleStep, isDeleted: boolean, { added }: Match)
 }
 
 function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): Change[] {
-  // What the upgrade of a brick’s version fills in keeps the brick’s behaviour.
-  const carried = now.version > was.version ? brickOf(was)?.replaced?.upgrade?.(was.config) : undefined
   // A feed only gets fresher on a faster schedule, but a payment or a message is repeated more often.
   const isRepeatedMore = now.kind === 'trigger' && !isFeed(output) && longestPauseOf(now) < longestPauseOf(was)
   const changes = changedSettings(was, now).flatMap((key): Change[] => {
-    if (carried && canonicalJson(carried[key] ?? null) === canonicalJson(now.config[key] ?? null)) return []
     const { isHarmful, risk } = isRepeatedMore ? ({ isHarmful: true, risk: 'rate' } as const) : judgeSetting(was, now, key)
     if (!isHarmful) return []
     const cause = describeSetting(withImpliedLimits(was), withImpliedLimits(now), key)
@@ -125,9 +122,8 @@ function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): 
   })
   if (changedSettings(was, now).includes('sources'))
     for (const { cause, risk } of judgeEntries(was, now)) changes.push(risk ? texts.guards.loosened(risk, cause) : { cause })
-  const behavesDifferently =
-    now.version < was.version || (now.version > was.version && brickOf(was)?.replaced?.differs(was.config, was.config) !== undefined)
-  return behavesDifferently ? [...changes, { cause: texts.versionChanges(titleOf(now), was.version, now.version) }] : changes
+  const isCorrected = was.change !== undefined && was.change !== now.change
+  return isCorrected ? [...changes, { cause: texts.brickChanged(titleOf(now)) }] : changes
 }
 
 /** An input must come from the same port of the same step as before, directly or through added guards. */

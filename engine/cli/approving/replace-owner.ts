@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { listProposedConsequences } from '../../analysis/consequences'
 import { replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { findActs } from '../../host/node/tell'
-import { loadBricksOf } from '../../host/start/load-catalogue'
+import { loadBricksOf, withTodaysBricks } from '../../host/start/load-catalogue'
 import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { approversOf } from '../../protocol/deploy/approvers/key-changes'
 import { formatTime } from '../../protocol/deploy/format-time'
@@ -104,7 +104,7 @@ async function draftFile(id: string, signer: Signer, { from, out, keep }: { from
   const { signedAct, keyChanges = [] } = base
   const expiryMs = Math.ceil(Date.now() / 60_000) * 60_000
   const act = draftReplacement(base, signer, { instance, nonce: 0, expiryMs })
-  printConsequences(act, readBundle(bundle.text).content)
+  printConsequences(act, (await withTodaysBricks(readBundle(bundle.text))).content)
   const signed = signProposal(signer, act)
   const running = { signedAct, keyChanges: [...keyChanges] }
   const hasSameBundle = 'terms' in signedAct.act && signedAct.act.terms.bundleId === base.terms?.bundleId

@@ -1,5 +1,6 @@
 import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { ProposedConsequence } from '../../analysis/consequences'
+import { withTodaysBricks } from '../../host/start/load-catalogue'
 import type { Approval, Approvers, OwnerAct, SignedAct, TermsAct } from '../../protocol/deploy/act'
 import { isApproval, needsApprovals } from '../../protocol/deploy/approvers/approval'
 import { checkAgainstKeys } from '../../protocol/deploy/approvers/authorize'
@@ -63,8 +64,8 @@ async function review({ signed, bundle, running }: ProposalContent): Promise<Rev
     const replaced = lacksRunningBundle ? { ...next, act: runningAct } : versionOf(runningAct, running.bundle)
     const differences = compareVersions(replaced, next)
     const { listProposedConsequences, listReplacementConsequences } = await import('../../analysis/consequences')
-    const was = { terms: runningAct.terms, content: replaced.bundle.content }
-    const now = { terms: upgrade.terms, content: next.bundle.content }
+    const was = { terms: runningAct.terms, content: (await withTodaysBricks(replaced.bundle)).content }
+    const now = { terms: upgrade.terms, content: (await withTodaysBricks(next.bundle)).content }
     return {
       differences,
       consequences: [...listReplacementConsequences(upgrade, was.terms), ...listProposedConsequences(deployment, { was, now })],

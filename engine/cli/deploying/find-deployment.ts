@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit'
+import { withTodaysBricks } from '../../host/start/load-catalogue'
 import { keyChangesSchema, type SignedAct, signedActSchema } from '../../protocol/deploy/act'
 import type { KeyChanges } from '../../protocol/deploy/approvers/key-changes'
 import { verifyNewestVersion } from '../../protocol/deploy/approvers/verify-version'
@@ -92,7 +93,8 @@ export async function runningVersion(deployment: Deployment): Promise<RunningVer
   const act = await verifyNewestVersion(signedAct, { id, owner, keyChanges }).catch((cause: unknown) =>
     Promise.reject(signatureMismatchFault(id, cause)),
   )
-  return { name: act.text?.name ?? name, bundle: readBundle(bundle, act.terms.bundleId), terms: act.terms, signedAct, keyChanges }
+  const migrated = await withTodaysBricks(readBundle(bundle, act.terms.bundleId))
+  return { name: act.text?.name ?? name, bundle: migrated, terms: act.terms, signedAct, keyChanges }
 }
 
 /** Consumers will trust the printed feed addresses, so those of the second generation are derived here from the signed terms. @throws {Fault} */

@@ -1,5 +1,6 @@
 import { brickLoaders } from '../../../bricks/on-demand'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { migrateBundle } from '../../workflow/bundle/migrate-bundle'
 import { type Catalogue, catalogueOf } from '../../workflow/compile/catalogue'
 
 /** Loads only the bricks with these ids, because loading all bricks costs time and memory. Unknown ids are ignored. */
@@ -13,3 +14,6 @@ export const loadWholeCatalogue = (): Promise<Catalogue> => loadCatalogue(Object
 
 /** Loads the bricks that a bundle uses. */
 export const loadBricksOf = ({ content }: Bundle): Promise<Catalogue> => loadCatalogue(content.plan.steps.map(({ brick }) => brick))
+
+/** Gives a signed bundle today’s bricks, and loads only those. */
+export const withTodaysBricks = async (bundle: Bundle): Promise<Bundle> => migrateBundle(bundle, await loadBricksOf(bundle))

@@ -4,7 +4,7 @@ import { intermittentOutputsOf } from '../../protocol/evaluate/availability'
 import { feedSubjectOf } from '../../protocol/health/findings/run-problems'
 import { SECOND_SUBJECT } from '../../protocol/health/findings/separate-faults'
 import type { DeploymentHealth } from '../../protocol/health/health-of'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import type { HealthDeps } from '../health/checks/check'
 
 /**
@@ -23,7 +23,7 @@ export async function isRecoveryUnproven(
   // A chain that was removed is no longer checked.
   if (health?.findings.some(({ cause, chain }) => cause === 'chain_removed' && alert.subject.endsWith(` ${chain}`))) return true
   if (!health?.availability) return false
-  const { content } = readBundle(await deps.store.bundleText(bundleId), bundleId)
+  const { content } = loadBundle(await deps.store.bundleText(bundleId), deps.catalogue, bundleId)
   const outputs = intermittentOutputsOf(content.plan.steps, deps.catalogue)
   return health.availability.some(({ node, state }) => {
     const schedule = outputs.get(node)?.schedule

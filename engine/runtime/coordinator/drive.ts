@@ -1,12 +1,14 @@
 import type { RunRecord } from '../../interfaces'
 import { isKeptBy, isPausing } from '../../protocol/deploy/transfer'
 import { hasOnlyEffectsLeft, RUN_KINDS } from '../../protocol/record/run-status'
+import { isHeld } from '../../workflow/bundle/migrate-bundle'
 import type { RuntimeDeps } from '../deps'
 import { findFenceWait } from '../fence/check-calls'
 import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { endRun } from '../runs/finish'
+import { HELD_RUN } from '../runs/held-version'
 import { type AttestedRun, isPrepared, type LoadedRun, type SharedTask, withVersion } from '../runs/load'
 import { unblockIfDue } from '../runs/unblock-queue'
 import { attest } from './attest'
@@ -54,6 +56,11 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   const { status } = loaded.run
   const isQueued = RUN_KINDS[loaded.run.kind].isQueued
   if (isQueued && (status === 'due' || status === 'observing') && !(await admitQueuedRun(deps, loaded))) return null
+  // A queued run that has not started waits in its queue instead. Nodes of the previous release would sign with the former bricks.
+  if (isHeld(loaded.bundle) && (status === 'due' || status === 'observing' || status === 'attesting')) {
+    await endRun(deps, loaded.run, status === 'due' ? 'skipped' : 'refused', HELD_RUN)
+    return null
+  }
   // A release is accepted while another run is in progress, whose state its own run needs.
   if (status === 'due' && loaded.run.act?.act.action === 'release' && (await deps.store.hasUnqueuedRunBefore(loaded.run))) {
     await postpone(deps, loaded, { awaited: 'the previous run has ended', retryMs: 1_000 })

@@ -16,7 +16,7 @@ import type { RestoreRecord } from '../../protocol/health/restore'
 import { isMaxSkipUpperLimit, maxSkipMsOf } from '../../protocol/health/write-schedule'
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import type { BundleContent } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import { findBrick } from '../../workflow/compile/catalogue'
 import { createLruCache, createLruCachePerDeps } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
@@ -168,7 +168,7 @@ async function loadPlan(
 ) {
   const text = texts.get(bundleId) ?? store.bundleText(bundleId)
   texts.set(bundleId, text)
-  const { content } = readBundle(await text, bundleId)
+  const { content } = loadBundle(await text, catalogue, bundleId)
   const trigger = triggerOf(content, catalogue, id)
   // Evaluating a cron expression is slow, and every assessment until the next write needs the same due times.
   const dueTimes = createLruCache<number | null>(64)

@@ -8,6 +8,7 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { signersHash } from '../../protocol/settle/encode'
 import { readBundle } from '../../workflow/bundle/make-bundle'
+import { migrateBundle } from '../../workflow/bundle/migrate-bundle'
 import { findBrick } from '../../workflow/compile/resolve'
 import { targetReaderOf } from '../runs/target-reader'
 import { resolveTargets } from '../runs/targets'
@@ -27,9 +28,10 @@ export async function acceptAsOperator(task: AcceptTask, deps: NodeDeps): Promis
   const signer = signerFor(worker, deps)
   const terms = await verifyTerms(signedAct, deployment, deps)
   if (!operatorsOf(terms)?.some(({ address }) => address === signer.address)) throw refuse('The terms do not name this operator.')
-  const bundle = readBundle(bundleText, terms.bundleId)
-  await deps.node.admit({ deployment, terms, bundle })
-  const catalogue = await deps.bricksOf(bundle)
+  const signed = readBundle(bundleText, terms.bundleId)
+  await deps.node.admit({ deployment, terms, bundle: signed })
+  const catalogue = await deps.bricksOf(signed)
+  const bundle = migrateBundle(signed, catalogue)
   const unknown = bundle.content.plan.steps.find(({ brick, version }) => !findBrick(catalogue, brick, version))
   if (unknown)
     throw refuse(`This node has no brick ${unknown.brick}, version ${unknown.version}.`, 'Its operator must upgrade Phat Bricks.')

@@ -17,9 +17,11 @@ import { requestContractOf } from '../../protocol/settle/answers/request-contrac
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { assertKnownBricks } from '../../workflow/bundle/known-bricks'
 import { readBundle } from '../../workflow/bundle/make-bundle'
+import { isHeld, migrateBundle } from '../../workflow/bundle/migrate-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { findUnverifiedMisuses, wiredStepsOf } from '../../workflow/compile/unverified'
 import { createLruCache } from '../async/lru-cache'
+import { HELD_RUN } from '../runs/held-version'
 import { resolveTargets } from '../runs/targets'
 import { checkCommittee } from './check-committee'
 import { checkState } from './check-state'
@@ -56,7 +58,7 @@ export interface VerifiedTask {
 const MAX_CACHED_BUNDLE_LENGTH = 20_000
 const bundles = createLruCache<Bundle>(1_000)
 /** A bundle’s prepared programs are cached per catalogue, so a new catalogue for every run would prepare them again. */
-const memoizeCatalogue = createIdentityMemo<Catalogue>()
+const memoizeBricks = createIdentityMemo<Pick<VerifiedTask, 'bundle' | 'catalogue'>>()
 const memoizeVerification = createIdentityMemo<VerifiedTask>()
 
 /** Returns the parts of a task that are the same for all members, as a memoization key. */
@@ -85,6 +87,8 @@ export async function verifyTask(
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS + graceMs, deps)
   const verified = await memoizeVerification([...sharedParts(task, deps), isPast], () => verifyShared(task, deps, isPast))
+  // The effects of a past run are still performed, because members check them against the signed outcome.
+  if (isHeld(verified.bundle) && !isPast) throw refuse(HELD_RUN.reason, HELD_RUN.remedy)
   if (verified.hasOtherGas && !ignoresGas)
     throw refuse('The chain’s setting “Gas multiplier” was changed during this run.', 'The next run uses the new value.')
   if (!prepared.committee.members.some(({ index, address }) => index === worker.index && address === worker.address))
@@ -100,16 +104,17 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const read = () => readBundle(task.bundleText, terms.bundleId)
   // Any key can sign a bundle, and a node has not applied its policy yet, so large ones must not fill its memory.
   const isCached = !('node' in deps) || task.bundleText.length <= MAX_CACHED_BUNDLE_LENGTH
-  const bundle = isCached ? bundles.once(`${terms.bundleId}/${task.bundleText}`, read) : read()
-  if ('node' in deps) await deps.node.admit({ deployment, terms, bundle })
+  const signedBundle = isCached ? bundles.once(`${terms.bundleId}/${task.bundleText}`, read) : read()
+  if ('node' in deps) await deps.node.admit({ deployment, terms, bundle: signedBundle })
   if (run.id !== runIdOf(deployment.id, run.triggerKey)) throw refuse('The run’s id is not that of its trigger.')
-  const catalogue = await memoizeCatalogue([bundle, deps], async () => {
-    const bricks = await deps.bricksOf(bundle)
-    if ('node' in deps) assertKnownBricks(bundle, bricks, 'the workflow')
+  const { bundle, catalogue } = await memoizeBricks([signedBundle, deps], async () => {
+    const bricks = await deps.bricksOf(signedBundle)
+    const migrated = migrateBundle(signedBundle, bricks)
+    if ('node' in deps) assertKnownBricks(migrated, bricks, 'the workflow')
     // A bundle need not come from the compiler, so this rule is checked again.
-    const [misuse] = findUnverifiedMisuses(wiredStepsOf(bundle.content.plan.steps, bricks))
+    const [misuse] = findUnverifiedMisuses(wiredStepsOf(migrated.content.plan.steps, bricks))
     if (misuse) throw refuse(misuse.message, 'Correct the workflow, and deploy a new version.')
-    return bricks
+    return { bundle: migrated, catalogue: bricks }
   })
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)
   for (const release of prepared.releases ?? []) {

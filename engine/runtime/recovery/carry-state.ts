@@ -6,7 +6,7 @@ import { operatorCards } from '../../protocol/committee/committee'
 import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import type { RuntimeDeps } from '../deps'
-import { deploymentOfTask, type LoadedVersion, loadVersion } from '../runs/load'
+import { deploymentOfTask, type LoadedVersion, loadSignedVersion } from '../runs/load'
 import { NO_DRAW, type StateWriter } from '../runs/state'
 import { askOperators, describeShortfall, isRefused, stateUnavailableFault } from './ask-operators'
 
@@ -29,7 +29,7 @@ export async function findPendingCarry(
 ): Promise<PendingCarry | null> {
   if (!writer || writer.hasOperators || !operatorsOf(loaded.terms)) return null
   for (let n = loaded.version.n; n > 1; n--) {
-    const { terms, version } = await loadVersion(deps, loaded.deployment.id, n)
+    const { terms, version } = await loadSignedVersion(deps, loaded.deployment.id, n)
     if (terms.stateFrom === 0) break
     if (terms.carriesState) return { state: { version: row - writer.stateOffset, values }, row, signedAct: version.signedAct, terms }
   }

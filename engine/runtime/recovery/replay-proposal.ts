@@ -11,7 +11,7 @@ import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import { observationHash } from '../../protocol/observe/witness'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import type { RuntimeDeps } from '../deps'
 import { policyOfVersion, supportOf } from '../runs/policy'
 import { resolveTargets } from '../runs/targets'
@@ -41,7 +41,7 @@ export async function replayProposal(
   const { act } = signedAct
   if (!('terms' in act) || !isSameState(claimedState, state) || !(await isOwnersAct({ deployment, recover }, signedAct))) return null
   const { terms } = act
-  const bundle = readBundle(bundleText, terms.bundleId)
+  const bundle = loadBundle(bundleText, catalogue, terms.bundleId)
   const members = operatorCards(operatorsOf(terms) ?? [])
   const observations = members.flatMap(({ address }) => set.find(({ body }) => body.worker === address) ?? [])
   const isSigned = observations.every(

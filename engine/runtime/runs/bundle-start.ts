@@ -7,7 +7,7 @@ import { type BundleRequests, bundleRequests } from '../../protocol/schedule/con
 import { type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/answers/request-contract'
 import type { BundleStep } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 
 /** The properties of a bundle that are needed to start its runs. */
@@ -27,7 +27,7 @@ export interface BundleStart {
 
 /** Parses a bundle into a `BundleStart`. Only what `triggerOf` needs is retained, which keeps cached entries small. */
 export function readBundleStart(bundleText: string, bundleId: string, catalogue: Catalogue): BundleStart {
-  const { content } = readBundle(bundleText, bundleId)
+  const { content } = loadBundle(bundleText, catalogue, bundleId)
   const settlements = content.settlements.filter(({ answer }) => answer)
   const isNeeded = ({ part, brick, version, config }: BundleStep) =>
     part === 'trigger' ||

@@ -6,18 +6,20 @@ import { bundleOfRun } from '../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
+import { loadDeployedBundle } from './held-version'
 
-/** One version of a deployment with its parsed bundle and terms. Versions are immutable. */
-export interface LoadedVersion {
+/** One version of a deployment with its terms. Versions are immutable. */
+export interface SignedVersion {
   /** It lacks the newest transfer, which can change. Tasks for nodes take it from `deploymentOfTask`. */
   deployment: MemberTask['deployment']
   version: VersionRecord
-  bundle: Bundle
   terms: DeploymentTerms
 }
+
+/** A version with its bundle, which has today’s bricks. */
+export type LoadedVersion = SignedVersion & { bundle: Bundle }
 
 /** A run together with the deployment version that it executes. */
 export type LoadedRun = LoadedVersion & { run: RunRecord }
@@ -35,11 +37,21 @@ export interface AttestedRun extends PreparedRun {
   task?: SharedTask | undefined
 }
 
+type LoadDeps = Pick<RuntimeDeps, 'store' | 'catalogue'>
+
+const signedVersions = createLruCachePerDeps<Promise<SignedVersion>>(1_000)
 const versions = createLruCachePerDeps<Promise<LoadedVersion>>(1_000)
 
-/** Loads a version of a deployment, through an LRU cache. */
-export const loadVersion = ({ store }: Pick<RuntimeDeps, 'store'>, deployment: Hex, n: number): Promise<LoadedVersion> =>
-  versions(store).once(`${deployment}/${n}`, async () => {
+/** Loads a version of a deployment with its bundle, through an LRU cache. */
+export const loadVersion = (deps: LoadDeps, deployment: Hex, n: number): Promise<LoadedVersion> =>
+  versions(deps.store).once(`${deployment}/${n}`, async () => {
+    const signed = await loadSignedVersion(deps, deployment, n)
+    return { ...signed, bundle: await loadDeployedBundle(deps, { id: deployment, version: n }, signed.version) }
+  })
+
+/** Loads a version’s keys and terms, through an LRU cache. */
+export const loadSignedVersion = ({ store }: Pick<RuntimeDeps, 'store'>, deployment: Hex, n: number): Promise<SignedVersion> =>
+  signedVersions(store).once(`${deployment}/${n}`, async () => {
     const found = await store.version(deployment, n)
     if (!found) throw new Error(`Deployment ${deployment} has no version ${n}.`)
     const { act } = found.version.signedAct
@@ -49,7 +61,6 @@ export const loadVersion = ({ store }: Pick<RuntimeDeps, 'store'>, deployment: H
     return {
       deployment: { id, ...keys, nonce, ...(founders ? { founders } : {}), ...(instance ? { instance } : {}) },
       version: found.version,
-      bundle: readBundle(found.version.bundleText, found.version.bundleId),
       terms: act.terms,
     }
   })
@@ -70,18 +81,14 @@ export const ciphertextsOfTask = async (
 ): Promise<Pick<MemberTask, 'ciphertexts'>> => (terms.sealed ? { ciphertexts: await store.ciphertexts(deployment.id, terms.sealed) } : {})
 
 /** Loads a run with its version. Returns null if the run does not exist or its status is not in `states`. */
-export async function loadRun(
-  deps: Pick<RuntimeDeps, 'store'>,
-  id: Hex,
-  states: readonly RunRecord['status'][],
-): Promise<LoadedRun | null> {
+export async function loadRun(deps: LoadDeps, id: Hex, states: readonly RunRecord['status'][]): Promise<LoadedRun | null> {
   const run = await deps.store.run(id)
   if (!run || !states.includes(run.status)) return null
   return withVersion(deps, run)
 }
 
 /** Adds to a run the version that it executes. */
-export async function withVersion(deps: Pick<RuntimeDeps, 'store'>, run: RunRecord): Promise<LoadedRun> {
+export async function withVersion(deps: LoadDeps, run: RunRecord): Promise<LoadedRun> {
   const loaded = await loadVersion(deps, run.deploymentId, run.version)
   return { ...loaded, run, bundle: bundleOfRun(loaded.bundle, run) }
 }

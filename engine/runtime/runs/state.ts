@@ -7,7 +7,7 @@ import type { DeliveryPolicy } from '../../protocol/delivery/policy'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
-import { type LoadedVersion, loadVersion, type PreparedRun } from './load'
+import { loadSignedVersion, type PreparedRun, type SignedVersion } from './load'
 import { hasWrite, policyOfRun, ruleOf } from './policy'
 
 type Deps = Pick<RuntimeDeps, 'store' | 'catalogue'>
@@ -114,7 +114,7 @@ export async function writerOf(
   const {
     terms,
     version: { signedAct },
-  } = await loadVersion({ store }, deployment, writer.version)
+  } = await loadSignedVersion({ store }, deployment, writer.version)
   return {
     termsNonce: signedAct.act.nonce,
     hasOperators: 'operators' in terms.committee,
@@ -124,7 +124,7 @@ export async function writerOf(
 }
 
 /** Locates the state that a version’s next run starts from: the newest snapshot, which `writer` signed, or the empty state after a reset. */
-export function locateState({ terms, version }: LoadedVersion, newest: StateSnapshot, writer: StateWriter | null): StateLocation {
+export function locateState({ terms, version }: SignedVersion, newest: StateSnapshot, writer: StateWriter | null): StateLocation {
   if (!writer) return { stateVersion: newest.version }
   // Nodes cannot verify what simulated workers signed, so a state that they have not taken over is reset too.
   const switchesToOperators = operatorsOf(terms) && !writer.hasOperators

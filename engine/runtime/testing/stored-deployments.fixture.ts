@@ -9,7 +9,7 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { sampleAct } from '../../protocol/deploy/sample-act.fixture'
 import type { UnknownCall } from '../../protocol/health/fence'
 import type { Graph } from '../../workflow/graph/graph'
-import { loadVersion } from '../runs/load'
+import { loadSignedVersion } from '../runs/load'
 import { bundleOf } from './installation.fixture'
 import { startDueRun } from './runs.fixture'
 import { addressOf, idOf } from './stand-ins.fixture'
@@ -61,7 +61,7 @@ export async function openStoredDeployments() {
         'insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ($1, 1, $2, $3, 0)',
         ...[id, bundle.id, { act, signature: `0x${'00'.repeat(64)}` }],
       )
-      return { ...(await loadVersion({ store }, id, 1)), id }
+      return { ...(await loadSignedVersion({ store }, id, 1)), bundle, id }
     },
     /** Stores a run that has no committee, and returns its id. */
     async addRun(deployment: Hex, status = 'due', endedMs: number | null = null) {

@@ -11,7 +11,7 @@ import { isAlertDestination } from '../../protocol/observe/destination-secret'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { SealCiphertexts } from '../../protocol/sealing/ciphertexts'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { isHeld, loadBundle } from '../../workflow/bundle/migrate-bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { testAlert } from '../alerts/destinations'
@@ -71,15 +71,21 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   if (!('terms' in act))
     throw new Fault('act_unfit', 'This signed action sets no terms to deploy.', { remedy: 'Sign from the deploy sheet.' })
   checkName(act, request.name)
-  const bundle = readBundle(request.bundleText, act.terms.bundleId)
+  const bundle = loadBundle(request.bundleText, deps.catalogue, act.terms.bundleId)
   const before = act.action === 'upgrade' ? requireOwn(await deps.store.deployment(act.deployment), act) : null
   const { keyChanges } = await checkKeyChange(deps, request.signed, before)
   const id = act.action === 'upgrade' ? act.deployment : deploymentIdOf(act)
+  const running = before ? (await loadVersion(deps, id, before.version)).bundle : undefined
+  // A held deployment keeps its bundle when it replaces a lost key or an operator.
+  if (isHeld(bundle) && bundle.id !== running?.id)
+    throw new Fault('brick_changed', `The bundle was compiled with earlier versions of its bricks. ${bundle.migration?.holds.join(' ')}`, {
+      remedy: 'Compile the workflow again with this release, and sign the new bundle.',
+    })
   await checkTerms(deps, bundle, act.terms, id)
   await checkContracts(deps, act, bundle.content, before)
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
-  await checkTokenDecimals(deps, bundle, before ? (await loadVersion(deps, id, before.version)).bundle : undefined)
+  await checkTokenDecimals(deps, bundle, running)
   // Only an owner can seal again, so lost ciphertexts must not block the replacement of a lost or stolen key.
   const replaced = before && formerOwnerOf(act) && (await loadVersion(deps, id, before.version)).version.signedAct.act
   const mayBeLost = (replaced && 'terms' in replaced && replaced.terms.sealed) || []

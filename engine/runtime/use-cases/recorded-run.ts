@@ -8,7 +8,11 @@ import { loadState } from '../runs/state'
 import type { CaseDeps } from './deps'
 
 /** Assembles what a rehearsal needs of a finished run. Unlike evidence, it needs no roster and executes nothing. */
-export async function loadRecordedRun(deps: Pick<CaseDeps, 'store'>, id: Hex, workers?: readonly Hex[]): Promise<LoadedRecording> {
+export async function loadRecordedRun(
+  deps: Pick<CaseDeps, 'store' | 'catalogue'>,
+  id: Hex,
+  workers?: readonly Hex[],
+): Promise<LoadedRecording> {
   const { store } = deps
   const [observations, agreement, attestations] = await Promise.all([
     store.recordings(id, workers),

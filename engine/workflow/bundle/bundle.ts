@@ -53,8 +53,9 @@ export const bundleSchema = z.strictObject({
   ),
 })
 
-export type BundleContent = z.output<typeof bundleSchema>
-export type BundleStep = z.output<typeof stepSchema>
+/** A step. `migrateBundle` sets `change`, which no signed text has, if today’s brick can give another result than the signed version. */
+export type BundleStep = z.output<typeof stepSchema> & { change?: string }
+export type BundleContent = Omit<z.output<typeof bundleSchema>, 'plan'> & { plan: { steps: BundleStep[] } }
 
 /** A content id: CIDv1, raw codec, sha-256, base32. */
 export type BundleId = string & { readonly brand: 'BundleId' }

@@ -22,6 +22,8 @@ export function assertKnownBricks({ content }: Bundle, catalogue: Catalogue, sub
     const brick = findBrick(catalogue, id, version)
     const name = `version ${version} of the brick “${id}”`
     if (!brick) throw new UnknownPart(name, subject)
+    // The settings of an earlier version are checked by its migration.
+    if (version < brick.version) continue
     const part = findUnknownPart(strictConfigOf(brick).safeParse(config).error?.issues ?? [], config)
     if (part) throw new UnknownPart(`${part} in ${name}`, subject)
   }

@@ -8,11 +8,12 @@ import { type ResolvedNode, resolveNode } from '../compile/resolve'
 import { constantsAt } from '../compile/typed-inputs'
 import type { Graph } from '../graph/graph'
 import { applyUpgrades } from '../graph/upgrade'
-import { type Bundle, type BundleContent, type BundleStep, bundleSchema } from './bundle'
+import type { Bundle, BundleContent, BundleStep } from './bundle'
 import { graphOfBundle } from './graph-of-bundle'
 import { readBundle } from './make-bundle'
 
 const MAX_CACHED_BUNDLES = 1000
+const MAX_CACHED_LENGTH = 20_000
 
 /** Migrated bundles by id. A node loads the bundle of every task, and a migration checks each brick’s settings. */
 const caches = new WeakMap<Catalogue, Map<string, Bundle>>()
@@ -28,14 +29,18 @@ export function migrateBundle(bundle: Bundle, catalogue: Catalogue): Bundle {
   const { steps } = bundle.content.plan
   // A bundle with a brick of a later release is refused as a whole, by `assertKnownBricks`.
   const hasUnknownBrick = steps.some(({ brick, version }) => !findBrick(catalogue, brick, version))
-  if (hasUnknownBrick || !steps.some((step) => isOutdated(step, catalogue))) return bundle
+  if (bundle.migration || hasUnknownBrick || !steps.some((step) => isOutdated(step, catalogue))) return bundle
   const cache = caches.get(catalogue) ?? new Map<string, Bundle>()
   caches.set(catalogue, cache)
   const migrated = cache.get(bundle.id) ?? migrate(bundle, catalogue)
   if (cache.size >= MAX_CACHED_BUNDLES) cache.clear()
-  cache.set(bundle.id, migrated)
+  // Any key can send a node a bundle, so large ones must not fill its memory.
+  if (bundle.text.length <= MAX_CACHED_LENGTH) cache.set(bundle.id, migrated)
   return migrated
 }
+
+/** Whether nothing may be signed for a bundle until its owner has signed an upgrade. */
+export const isHeld = ({ migration }: Pick<Bundle, 'migration'>): boolean => (migration?.holds.length ?? 0) > 0
 
 function migrate(bundle: Bundle, catalogue: Catalogue): Bundle {
   const signed = bundle.content
@@ -52,9 +57,11 @@ function migrate(bundle: Bundle, catalogue: Catalogue): Bundle {
   // Settings that today’s brick refuses stay as they were signed. The bundle is then held, so they are only shown.
   const steps = signed.plan.steps.map((step, index): BundleStep => {
     const { brick, config } = resolved[index] ?? {}
-    return brick && config ? { ...step, version: brick.version, config: JSON.parse(canonicalJson(config)) } : step
+    const migrated = brick && config && { version: brick.version, config: JSON.parse(canonicalJson(config)) }
+    const change = changed.find(({ node }) => node === step.id)?.change
+    return { ...step, ...migrated, ...(change !== undefined && { change }) }
   })
-  const content = bundleSchema.parse({ ...signed, plan: { steps }, types: needed?.types ?? signed.types })
+  const content = { ...signed, plan: { steps }, types: needed?.types ?? signed.types }
   const changes = changed.map(({ node, title, change }) => ({ node, title, change }))
   return { ...bundle, content, migration: { signed, changes, holds } }
 }

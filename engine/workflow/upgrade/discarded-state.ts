@@ -2,7 +2,7 @@ import type { BundleContent, BundleStep } from '../bundle/bundle'
 import { accountOf } from '../compile/accounts'
 import { type Catalogue, findBrick } from '../compile/catalogue'
 import { hasSameIds } from './compare-ids'
-import { compareInputs, hasSameSettings } from './compare-inputs'
+import { compareInputs, dependsOnChangedStep, hasSameSettings } from './compare-inputs'
 
 /** One version of a deployment. `calls` are the ids of its steps that write to anything but a feed. */
 export interface VersionSteps {
@@ -38,6 +38,7 @@ export function listDiscardedState(
   const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
   const codeOf = (step: BundleStep) => brickOf(step)?.state?.code?.(step.config)
   const isSameInput = compareInputs(running.content, next.content)
+  const isChanged = ({ id }: BundleStep) => dependsOnChangedStep(running.content, next.content, id)
   /** The steps with this step’s brick that the other version does not have under their id. */
   const unmatched = (steps: BundleStep[], others: BundleStep[], { brick }: BundleStep) =>
     steps.filter((step) => step.brick === brick && !others.some((other) => other.id === step.id && other.brick === brick))
@@ -45,9 +46,8 @@ export function listDiscardedState(
   function compareKeys(old: BundleStep, now: BundleStep): StateLoss | undefined {
     const [was, is] = [old, now].map((step) => brickOf(step)?.state?.storedKeys?.(step.config))
     if (!was || !is) return undefined
-    // A brick version reads the keys of earlier versions, but not those of later ones.
-    if (was.format !== is.format || now.version < old.version) return { cause: 'keys' }
-    if (!isSameInput(old, now, was.input)) return { cause: 'input' }
+    if (was.format !== is.format) return { cause: 'keys' }
+    if (!isSameInput(old, now, was.input) || isChanged(old)) return { cause: 'input' }
     return is.capacity < was.capacity ? { cause: 'capacity' } : undefined
   }
 
@@ -82,7 +82,7 @@ export function listDiscardedState(
     const same = newSteps.find((now) => jobOf(next, now) === jobOf(running, step))
     if (same) {
       const isSame = hasSameIds({ content: running.content, node: step.id }, { content: next.content, node: same.id }, catalogue)
-      return isSame ? [] : [{ step, cause: 'ids', calls: [same.id] }]
+      return isSame && !isChanged(step) ? [] : [{ step, cause: 'ids', calls: [same.id] }]
     }
     const oldJobs = oldSteps.flatMap((old) => jobOf(running, old) ?? [])
     const calls = newSteps.flatMap((now) => {
@@ -97,7 +97,7 @@ export function listDiscardedState(
     if (step.kind === 'trigger') {
       const now = newSteps.find(({ kind }) => kind === 'trigger')
       const [was, is] = [step, now].map((one) => one && brickOf(one)?.trigger?.delivery?.keyFormat(one.config))
-      const isReset = was !== undefined && is !== undefined && (was !== is || step.brick !== now?.brick)
+      const isReset = was !== undefined && is !== undefined && (was !== is || step.brick !== now?.brick || isChanged(step))
       return isReset && next.calls.length > 0 ? [{ step, cause: 'deduplication', calls: [...next.calls] }] : []
     }
     const now = newSteps.find(({ id }) => id === step.id)

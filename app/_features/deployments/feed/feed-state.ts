@@ -30,7 +30,7 @@ type Context = Pick<Deployment, 'status' | 'health' | 'feedGroups' | 'targets' |
 const NARROW_CAUSES = ['feeds_failing', 'open_items', 'safe_allowance_differs', 'safe_short_of_funds']
 /** These also concern only some feeds, but health reports them in place of `runs_failing`. */
 const BLOCKAGE_CAUSES = ['feed_not_moved', 'group_frozen', 'group_moved']
-const RUN_CAUSES = ['engine_down', 'restore_unconfirmed', 'operators_offline', 'trigger_missing', 'trigger_failing']
+const RUN_CAUSES = ['engine_down', 'restore_unconfirmed', 'bricks_held', 'operators_offline', 'trigger_missing', 'trigger_failing']
 const CHAIN_CAUSES = ['chain_down', 'chain_stalled', 'relayer_unfunded', 'account_not_open', 'budget_spent']
 
 /** Returns what a deployment’s failure means for its feeds on `chain`. Health tells neither which chain fails, nor which part of a run. */

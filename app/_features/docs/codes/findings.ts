@@ -9,6 +9,17 @@ export const findingCodes: CodeGroup = {
   title: 'Alerts',
   text: 'An alert about failed runs has the error code of the last run. These codes belong to other problems of a deployment.',
   codes: {
+    ...entryOf(
+      'bricks_held',
+      'The deployment is held',
+      'After an upgrade, one of its bricks could repeat or change a call, or needs more than was signed.',
+    ),
+    ...entryOf(
+      'bricks_changed',
+      'A brick was corrected',
+      'After an upgrade, one of its bricks can give another value than the signed version.',
+    ),
+    ...entryOf('workflow_outdated', 'The workflow fails a new check', 'This release would refuse to deploy the workflow as it was signed.'),
     ...entryOf('chain_removed', 'A chain was removed', 'The deployment writes to a chain that this installation no longer has.'),
     ...entryOf('trigger_missing', 'The trigger is missing', 'This installation lacks the version of the deployment’s trigger brick.'),
     ...entryOf('group_moved', 'The feed group was moved', 'The group has another writer, so it rejects this deployment’s values.'),

@@ -40,6 +40,11 @@ export const CAUSES = {
     'An admin must confirm it on the Admin page.',
   ),
   engine_down: failing(atOnce('An engine is running again.'), NO_WORK, 'An admin can start it: npx --no-install phat start'),
+  bricks_held: failing(
+    atOnce('The deployment is no longer held.'),
+    'Nothing is signed. Messages and events wait for up to 7 days.',
+    'Choose Upgrade bricks, check the change, and sign it.',
+  ),
   chain_removed: failing(atOnce('No chain is missing any more.'), NO_WRITES, 'Ask an admin to add it again, or deploy to another chain.'),
   chain_down: failing(afterMinutes(5, 'The chain responds again.', 'chain_unreachable'), NO_WRITES, 'Check its RPC node, or add another.'),
   node_behind: failing(afterMinutes(5, 'An RPC node is up to date again.'), 'Runs wait for it.', 'Restart the node, or add another.'),
@@ -83,11 +88,6 @@ export const CAUSES = {
   // Another allowance need not stop any write, so it ranks below a delay.
   safe_allowance_differs: failing(atOnce('The allowance is right.'), 'Payments can fail or exceed your limit.', 'Grant it again.'),
 
-  value_misread: degraded(
-    atOnce('Every brick now uses the values that were entered.'),
-    'What it writes or decides may be wrong.',
-    'Upgrade the brick in the editor, and deploy again. Then check what was already written.',
-  ),
   read_chain_stalled: degraded(atOnce('The chain has new blocks again.', 'chain_stalled'), 'Reads are stale.', 'Add an RPC node.'),
   transaction_stuck: degraded(relayed, 'Later writes to this chain wait behind it.', 'Add another RPC node.'),
   transaction_cancelled: degraded(relayed, 'Its call is sent again while its report is valid.', 'If this persists, add another RPC node.'),
@@ -129,6 +129,16 @@ export const CAUSES = {
     atOnce('An admin has confirmed the restore.', 'restore_unconfirmed'),
     'What was paused or revoked since then may be active again.',
     'Pause this deployment if it should not run. An admin must confirm the restore.',
+  ),
+  bricks_changed: advice(
+    atOnce('The deployment’s bricks are up to date.'),
+    'The deployment goes on with the corrected bricks.',
+    'Check the change. Upgrade bricks ends this notice.',
+  ),
+  workflow_outdated: advice(
+    atOnce('The workflow passes every check again.'),
+    'The deployment goes on, but its next version must pass them.',
+    'Open the workflow, fix its errors, and deploy it again.',
   ),
   fork_gas_low: advice(atOnce('The warning about gas no longer applies.'), 'Writes may fail after the fork.', 'Deploy a new version.'),
   answer_gas_low: advice(atOnce('Answers have enough gas again.'), 'Requests may go unanswered.', 'Deploy a new version.'),

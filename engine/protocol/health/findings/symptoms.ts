@@ -26,6 +26,7 @@ const NOT_WRITTEN: Record<'stops' | 'disturbs', Symptom[]> = { stops: [...DELAYS
 const SYMPTOMS: Partial<Record<Symptom, { stops?: Symptom[]; disturbs?: Symptom[] }>> = {
   restore_unconfirmed: { stops: [...NO_ENGINE, ...BEHIND, 'operators_offline'] },
   engine_down: { stops: [...NO_ENGINE, ...BEHIND] },
+  bricks_held: { stops: [...DELAYS, ...BEHIND, 'write_late', 'run_overdue', 'runs_refused'] },
   chain_removed: { stops: [...NO_CHAIN, 'runs_reverted'], disturbs: BEHIND },
   chain_down: { stops: [...NO_CHAIN, 'chain_stalled'], disturbs: [...BEHIND, 'feeds_failing', 'source_gone'] },
   chain_stalled: { stops: NO_CHAIN, disturbs: BEHIND },

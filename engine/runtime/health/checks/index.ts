@@ -1,13 +1,13 @@
 import { accountsCheck } from './accounts'
 import { answerGasCheck } from './answer-gas'
 import { backupsCheck } from './backups'
+import { changedBricksCheck } from './changed-bricks'
 import type { Check } from './check'
 import { committeeCheck } from './committee'
 import { enclavesCheck } from './enclaves'
 import { forkCheck } from './fork'
 import { fundsCheck } from './funds'
 import { lostSettingsCheck } from './lost-settings'
-import { misreadValuesCheck } from './misread-values'
 import { reachCheck } from './reach'
 import { safeFundsCheck } from './safe-funds'
 import { safeExcessCheck } from './safe-watch'
@@ -28,7 +28,7 @@ export const PAGE_CHECKS: readonly Check[] = [
   safeGrantsCheck,
   safeFundsCheck,
   lostSettingsCheck,
-  misreadValuesCheck,
+  changedBricksCheck,
 ]
 
 const MAX_PAGE_DEPLOYMENTS = 50

@@ -1,11 +1,11 @@
 import { listSources, sourceStepsOf } from '../../../protocol/health/sources/source-plan'
 import { sourceResultsOf } from '../../../protocol/health/sources/source-results'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import type { HealthDeps } from './check'
 
 async function load({ store, catalogue }: HealthDeps, bundleId: string) {
-  const { content } = readBundle(await store.bundleText(bundleId), bundleId)
+  const { content } = loadBundle(await store.bundleText(bundleId), catalogue, bundleId)
   const steps = sourceStepsOf(content, catalogue)
   const resultsOf = async (run: string) => sourceResultsOf(content, steps, await store.runDigest(run, steps))
   return { content, sources: listSources(steps), resultsOf }

@@ -5,7 +5,7 @@ import { runsPerDayOf } from '../../../protocol/schedule/runs-per-day'
 import { writeSkipsOf } from '../../../protocol/schedule/write-skip'
 import { deliveryGasOf } from '../../../protocol/settle/delivery-gas'
 import { largestOf, type Spending } from '../../../protocol/settle/funding'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import type { RuntimeDeps } from '../../deps'
@@ -56,7 +56,7 @@ export async function estimateSpending(deps: FundsDeps, chain: string, prices: W
 
 /** A schedule is evaluated from the start of the day, so that all processes get the same result. */
 async function loadPlan({ store, catalogue }: FundsDeps, bundleId: string, dayStartMs: number) {
-  const { content } = readBundle(await store.bundleText(bundleId), bundleId)
+  const { content } = loadBundle(await store.bundleText(bundleId), catalogue, bundleId)
   const runsPerDay = runsPerDayOf(triggerOf(content, catalogue), dayStartMs - 1)
   const [skips, quietMsOf] = [writeSkipsOf(content, catalogue), quietIntervalsOf(content, catalogue, dayStartMs)]
   const outputs = content.settlements.map(({ node, feed, account }) => {

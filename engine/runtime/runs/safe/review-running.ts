@@ -7,7 +7,7 @@ import type { DeploymentStatus } from '../../../protocol/record/statuses'
 import type { GrantFinding } from '../../../protocol/settle/safe-grant/facts'
 import { listAccounts, listSafeJobs, type SafeJob, type StepAccount } from '../../../protocol/settle/safe-grant/jobs'
 import { type GrantReview, reviewGrants } from '../../../protocol/settle/safe-grant/review'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import { createTtlCache } from '../../async/ttl-cache'
 import type { RuntimeDeps } from '../../deps'
@@ -23,7 +23,7 @@ const cached = createTtlCache<Excesses>(10_000)
 
 /** Lists the steps of a bundle that make calls from a Safe on a chain. */
 export async function accountsOn({ store, catalogue }: ReviewDeps, chain: string, bundleId: string): Promise<StepAccount[]> {
-  const load = async () => listAccounts(readBundle(await store.bundleText(bundleId), bundleId).content, catalogue)
+  const load = async () => listAccounts(loadBundle(await store.bundleText(bundleId), catalogue, bundleId).content, catalogue)
   return (await accountsOf(store).once(bundleId, load)).filter((account) => account.chain === chain)
 }
 

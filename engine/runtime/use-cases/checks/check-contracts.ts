@@ -11,7 +11,7 @@ import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { findPendingCarry } from '../../recovery/carry-state'
 import { lowerAddress } from '../../relayer/relay'
-import { loadVersion } from '../../runs/load'
+import { loadSignedVersion, loadVersion } from '../../runs/load'
 import { type StateWriter, writerOf } from '../../runs/state'
 import { unknownChainFault } from '../../runs/targets'
 import type { CaseDeps } from '../deps'
@@ -43,7 +43,7 @@ export async function newestStateVersion({ store }: Pick<CaseDeps, 'store'>, dep
   const newest = await store.state(deployment)
   const [writer, record] = await Promise.all([writerOf({ store }, deployment, newest), store.deployment(deployment)])
   if (!writer || !record) return newest.version
-  const loaded = await loadVersion({ store }, deployment, record.version)
+  const loaded = await loadSignedVersion({ store }, deployment, record.version)
   const isCarried = (await findPendingCarry({ store }, loaded, newest, writer)) !== null
   return signedVersionOf(newest.version, writer, loaded.terms, isCarried)
 }
@@ -59,7 +59,10 @@ export function signedVersionOf(row: number, writer: StateWriter, terms: Deploym
 export async function hasStateToCarry({ store }: Pick<CaseDeps, 'store'>, deployment: Hex): Promise<boolean> {
   const [record, newest] = await Promise.all([store.deployment(deployment), store.state(deployment)])
   if (!record) return false
-  const [loaded, writer] = await Promise.all([loadVersion({ store }, deployment, record.version), writerOf({ store }, deployment, newest)])
+  const [loaded, writer] = await Promise.all([
+    loadSignedVersion({ store }, deployment, record.version),
+    writerOf({ store }, deployment, newest),
+  ])
   return !operatorsOf(loaded.terms) || (await findPendingCarry({ store }, loaded, newest, writer)) !== null
 }
 

@@ -5,7 +5,7 @@ import { checkAgainstKeys, type DeploymentKeys } from '../../../protocol/deploy/
 import type { UpgradeBase } from '../../../protocol/deploy/approvers/draft-upgrade'
 import { approversOf, formerOwnerOf, isKeyChange, NONCE_WINDOW, nonceLimitOf, pinOf } from '../../../protocol/deploy/approvers/key-changes'
 import { termsActRef } from '../../../protocol/deploy/transfer'
-import { loadVersion } from '../../runs/load'
+import { loadSignedVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
 
 type StoreDeps = Pick<CaseDeps, 'store'>
@@ -16,7 +16,7 @@ export async function loadUpgradeBase(deps: StoreDeps, record: DeploymentRecord)
   const [needed, versions, loaded] = await Promise.all([
     loadNeededActs(deps, record),
     deps.store.versionActs(id, APPROVER_LIMITS.earlierActs),
-    loadVersion(deps, id, version),
+    loadSignedVersion(deps, id, version),
   ])
   const sinceNonce = keyChanges?.at(-1)?.act.nonce ?? -1
   const acts = [...needed, ...versions].filter(({ act }) => act.nonce > sinceNonce)
@@ -27,7 +27,7 @@ export async function loadUpgradeBase(deps: StoreDeps, record: DeploymentRecord)
 /** Returns the acts that later tasks can carry: the terms in force, the transfer in force, and the terms under which the state was signed. */
 async function loadNeededActs(deps: StoreDeps, { id, version, transfer }: DeploymentRecord): Promise<SignedAct[]> {
   const { store } = deps
-  const actOf = async (n: number) => (await loadVersion(deps, id, n)).version.signedAct
+  const actOf = async (n: number) => (await loadSignedVersion(deps, id, n)).version.signedAct
   const state = await store.state(id)
   const [writer, recovered] = state.run ? await Promise.all([store.run(state.run), store.recoveredState(id, state.version)]) : []
   const stateAct = recovered?.proof.signedAct ?? (writer && (await actOf(writer.version)))
@@ -49,7 +49,7 @@ export async function checkKeyChange(
   const keys = { owner: act.owner, keyChanges }
   checkAgainstKeys(signed, keys)
   if (!before || act.action !== 'upgrade') return keys
-  const { version } = await loadVersion(deps, before.id, before.version)
+  const { version } = await loadSignedVersion(deps, before.id, before.version)
   if (act.replaces && canonicalJson(act.replaces) !== canonicalJson(termsActRef(version.signedAct.act)))
     throw outdatedFault('The deployment has got another version since this one was signed.')
   if (!act.keyChange) return keys

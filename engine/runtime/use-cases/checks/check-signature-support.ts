@@ -3,7 +3,7 @@ import type { DeploymentTerms, SignedAct } from '../../../protocol/deploy/act'
 import { hasLedgerSignature, hasPersonalSignature } from '../../../protocol/deploy/approvers/signature-features'
 import { type Feature, LEDGER_SIGNATURES, PERSONAL_SIGNATURES } from '../../../protocol/deploy/features'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
-import { loadVersion } from '../../runs/load'
+import { loadSignedVersion } from '../../runs/load'
 import type { CaseDeps } from '../deps'
 
 type StoreDeps = Pick<CaseDeps, 'store'> & Partial<Pick<CaseDeps, 'recover'>>
@@ -47,7 +47,7 @@ async function findVerifyingTerms(deps: StoreDeps, kind: NewerKind, signed: Sign
   const isOfKind = await kind.isIn([signed], deps.recover)
   if (!isOfKind && act.action !== 'upgrade') return []
   const record = act.action === 'deploy' ? null : await deps.store.deployment(act.deployment)
-  const running = termsAct ?? (record && (await loadVersion(deps, record.id, record.version)).version.signedAct)
+  const running = termsAct ?? (record && (await loadSignedVersion(deps, record.id, record.version)).version.signedAct)
   // New operators also verify the acts that led to their version.
   const history = [running ?? [], record?.transfer ?? [], record?.keyChanges ?? []].flat()
   return [

@@ -4,7 +4,7 @@ import type { NodeLoad } from '../../../protocol/deploy/operator-needs'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { runsPerDayOf } from '../../../protocol/schedule/runs-per-day'
 import type { BundleContent } from '../../../workflow/bundle/bundle'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { mostRunsOf } from '../../../workflow/compile/loops'
 import { type Catalogue, findBrick } from '../../../workflow/compile/resolve'
 import { createLruCachePerDeps } from '../../async/lru-cache'
@@ -61,7 +61,7 @@ export async function readNodeLoads(
   const own = dailyRequestsOf(planned.content, catalogue, nowMs)
   const estimate = (bundleId: string) =>
     estimates(store).once(`${bundleId}/${Math.floor(nowMs / DAY_MS)}`, async () =>
-      dailyRequestsOf(readBundle(await store.bundleText(bundleId)).content, catalogue, nowMs),
+      dailyRequestsOf(loadBundle(await store.bundleText(bundleId), catalogue).content, catalogue, nowMs),
     )
   const loads = new Map<Hex, NodeLoad>()
   const alone = (): NodeLoad => ({ owner: { ...own }, total: { ...own }, added: own.least })

@@ -12,7 +12,7 @@ import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { mayOverdraw } from '../../../protocol/schedule/stake'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { askOperators, describeShortfall } from '../../recovery/ask-operators'
 import { countReports } from '../../recovery/verify-recalled'
 import { stoppedByAdmin } from '../../runs/admin-stop'
@@ -53,7 +53,7 @@ export async function checkTransfer(deps: CaseDeps, plan: TransferPlan): Promise
     throw new Fault('operators_not_ready', message, { remedy: remedyForMissing(plan) })
   }
   if (existing?.operatorStop) throw stoppedByAdmin(existing.operatorStop)
-  const bundle = readBundle(bundleText, terms.bundleId)
+  const bundle = loadBundle(bundleText, deps.catalogue, terms.bundleId)
   await checkTerms(deps, bundle, terms, offer.id)
   await checkAnchors(deps, terms)
   await checkSubstrateTerms(deps, bundle.content, terms)
@@ -86,7 +86,7 @@ export async function applyTransfer(
     })
 
   const atMs = deps.clock.nowMs()
-  const bundle = readBundle(bundleText, terms.bundleId)
+  const bundle = loadBundle(bundleText, deps.catalogue, terms.bundleId)
   const trigger = triggerOf(bundle.content, deps.catalogue, id)
   const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
   const place = (what: string) => ({ deployment: id, version: n, name: `recovered/${what}/${signed.act.move}`, atMs })

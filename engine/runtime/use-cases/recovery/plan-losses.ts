@@ -6,7 +6,7 @@ import { SETTINGS_LOST } from '../../../protocol/health/open-items'
 import { lostWorkRun, triggerItem } from '../../../protocol/record/lost-work'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { hashCiphertexts } from '../../../protocol/sealing/ciphertexts'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import { describeLostFilter } from '../../recovery/restore-item'
 import { describeFailedMessages, lostMessagesRun, lostSinceMs, recalledWatermark } from '../../recovery/watermark'
 import type { CaseDeps } from '../deps'
@@ -42,7 +42,7 @@ export async function planLosses(
   const offer = lostSeals.length > 0 ? { lostSeals } : {}
 
   const { f } = quorumOfTerms(terms)
-  const { content } = readBundle(bundleText, terms.bundleId)
+  const { content } = loadBundle(bundleText, catalogue, terms.bundleId)
   const { delivery, watch } = triggerOf(content, catalogue, id) ?? {}
   const sinceMs = lostSinceMs(answers, f, signedAct)
   if (delivery) {

@@ -1,10 +1,6 @@
 import { json } from 'node:stream/consumers'
 import { expect, onTestFinished, test } from 'vitest'
-import condition from '../../../../bricks/condition'
-import constant from '../../../../bricks/constant'
-import contractWrite from '../../../../bricks/contract-write'
-import manual from '../../../../bricks/manual'
-import notify from '../../../../bricks/notify'
+import { bricks } from '../../../../bricks'
 import { systemClock } from '../../../adapters/clock/system-clock'
 import { createHttp } from '../../../adapters/http'
 import { startLoopback } from '../../../adapters/http/loopback.fixture'
@@ -12,10 +8,9 @@ import { connect } from '../../../adapters/prisma/connect'
 import { createStore } from '../../../adapters/prisma/store'
 import { createTestDatabase } from '../../../adapters/prisma/test-database'
 import { secretVault } from '../../../adapters/vault/secret-keys'
-import { makeBundle } from '../../../workflow/bundle/make-bundle'
-import { compile } from '../../../workflow/compile/compile'
+import type { Bundle } from '../../../workflow/bundle/bundle'
+import { earlierBundle, earlierGraph, todaysBundle } from '../../../workflow/bundle/earlier-bundles.fixture'
 import { catalogueOf } from '../../../workflow/compile/resolve'
-import { graphSchema } from '../../../workflow/graph/graph'
 import { createAlertScanner } from '../../alerts/alert-loop'
 import { alertCases } from '../../use-cases/alerts'
 import { assessDeployments } from '../assess-deployments'
@@ -23,30 +18,11 @@ import { PAGE_CHECKS } from '.'
 
 const OWNER = `0x${'a1'.repeat(32)}` as const
 const ID = `0x${'d1'.repeat(32)}` as const
-const catalogue = catalogueOf([manual, condition, constant, contractWrite, notify])
+const catalogue = catalogueOf(bricks)
 const vault = secretVault(() => [`0x${'77'.repeat(32)}`])
 
-/** Returns the bundle of a workflow that sends a typed list with one version of Contract write. */
-function bundleWith(version: number, weights: string) {
-  const position = { x: 0, y: 0 }
-  const config = { mode: 'function', signature: 'setWeights(uint256[] weights)', $inputs: { weights } }
-  const graph = graphSchema.parse({
-    format: 'phat.graph/1',
-    name: 'Weights',
-    nodes: [
-      { id: 'trigger', brick: 'manual', version: 1, config: {}, position },
-      { id: 'write', brick: 'contract-write', version, config, position },
-    ],
-    wires: [{ from: { node: 'trigger', port: 'run' }, to: { node: 'write', port: 'run' } }],
-    meta: {},
-  })
-  const { compiled, diagnostics } = compile(graph, catalogue)
-  if (!compiled) throw new Error(diagnostics[0]?.message)
-  return makeBundle(compiled)
-}
-
 /** Stores a running deployment with only the rows that an earlier release left, and an alert channel. */
-async function install(first: ReturnType<typeof bundleWith>) {
+async function install(first: Bundle) {
   const database = await createTestDatabase()
   const client = await connect(database.url)
   const messages: string[] = []
@@ -109,40 +85,33 @@ async function install(first: ReturnType<typeof bundleWith>) {
 
 const TEST_MESSAGE = expect.stringContaining('test message')
 
-test('a misread value gives one finding and one alert across restarts, until a corrected version is deployed', async () => {
-  const { deploy, scan, findings } = await install(bundleWith(4, '[5000, 3000, 2000]'))
-  const bothValues = /5000.*\[5, ?3, ?2\]|\[5, ?3, ?2\].*5000/s
-  expect(await findings()).toMatchObject([{ cause: 'value_misread', level: 'degraded', detail: expect.stringMatching(bothValues) }])
-  const sent = await scan()
-  expect(sent).toEqual([TEST_MESSAGE, expect.stringMatching(bothValues)])
-  expect(sent[1]).toContain('Upgrade the brick in the editor, and deploy again.')
+test('a held deployment has one finding and one alert across restarts, until its bricks are upgraded', async () => {
+  const { deploy, scan, findings } = await install(earlierBundle('weights'))
+  expect(await findings()).toMatchObject([{ cause: 'bricks_held', level: 'failing', detail: expect.stringContaining('5000') }])
+  expect(await scan()).toEqual([TEST_MESSAGE, expect.stringContaining('Choose Upgrade bricks')])
   expect([await scan(), await scan()]).toEqual([[], []])
 
-  await deploy(2, bundleWith(contractWrite.version, '[5000, 3000, 2000]'))
+  await deploy(2, todaysBundle('weights'))
   expect(await findings()).toEqual([])
   expect(await scan()).toEqual([expect.stringContaining('Recovered: Weights')])
   expect(await scan()).toEqual([])
 })
 
-test('an older version that reads its value correctly gives no finding and no alert', async () => {
-  const { scan, findings } = await install(bundleWith(4, '["5000", "3000", "2000"]'))
+test('an earlier version that gives the same values has no finding and no alert', async () => {
+  const { scan, findings } = await install(earlierBundle('quoted weights'))
   expect(await findings()).toEqual([])
   expect(await scan()).toEqual([TEST_MESSAGE])
 })
 
-test('a value that an older version ignored is found in the stored graph, because the bundle lacks it', async () => {
-  const position = { x: 0, y: 0 }
-  const graph = graphSchema.parse({
-    format: 'phat.graph/1',
-    name: 'Guard',
-    nodes: [
-      { id: 'trigger', brick: 'manual', version: 1, config: {}, position },
-      { id: 'guard', brick: 'condition', version: 2, config: { $inputs: { left: '5', right: 3000 } }, position },
-    ],
-    wires: [{ from: { node: 'trigger', port: 'run' }, to: { node: 'guard', port: 'run' } }],
-    meta: {},
-  })
-  const { findings, storeGraph } = await install(makeBundle(compile(graph, catalogue).compiled))
-  await storeGraph(graph)
-  expect(await findings()).toMatchObject([{ cause: 'value_misread', detail: expect.stringMatching(/ignores 3000 .* uses 0 instead/) }])
+test('a correction before a message gives one alert that names it', async () => {
+  const { scan, findings } = await install(earlierBundle('id in a message'))
+  expect(await findings()).toMatchObject([{ cause: 'bricks_changed', level: 'advice', detail: expect.stringContaining('JSON select') }])
+  expect(await scan()).toEqual([TEST_MESSAGE, expect.stringContaining('goes on')])
+  expect(await scan()).toEqual([])
+})
+
+test('a value that the signed bundle lacks is found in the stored graph, and holds the deployment', async () => {
+  const { findings, storeGraph } = await install(earlierBundle('ignored threshold'))
+  await storeGraph(earlierGraph('ignored threshold'))
+  expect(await findings()).toMatchObject([{ cause: 'bricks_held', detail: expect.stringContaining('ignores the value 3000') }])
 })
