@@ -32,8 +32,8 @@ test('the version in package.json directly follows that of the previous release'
   expect(checkVersions([...releases, { version, commit: 'package.json' }]), HOW_TO_RECORD).toEqual([])
 })
 
-test('the release notes have a heading for this version and for each recorded release, and for no other', () => {
-  const notes = read('docs/reference/release-notes.md')
+test('the changelog has a heading for this version and for each recorded release, and for no other', () => {
+  const notes = read('CHANGELOG.md')
   const headings = [...notes.matchAll(/^## (\d+\.\d+\.\d+)$/gm)].map(([, heading]) => heading)
   expect(headings, HOW_TO_RECORD).toEqual([...new Set([version, ...releases.map((release) => release.version).reverse()])])
 })

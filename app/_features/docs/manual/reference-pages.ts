@@ -195,8 +195,6 @@ const SUBJECTS = {
     ['errors', 'Errors', 'Every error code, with its cause and solution.'],
   ],
   Releases: [
-    ['release-notes', 'Release notes', 'What you must do or check when you upgrade to each version.'],
-    ['older-bricks', 'Older brick versions', 'What earlier versions of each brick do differently.'],
     ['rollback', 'Roll back an upgrade', 'Downgrade an installation to the version of its backup.'],
   ],
 } as const
