@@ -110,5 +110,5 @@ export async function openAt(folder: string, startMs: number, defer: Defer, allo
     const text = { version: 2, name: (await engine.getDeployment(deployment)).name, address: owner.address }
     return signAct(owner, { instance, owner: owner.key, nonce, text, expiryMs: clock.nowMs() + 300_000, deployment, ...fields })
   }
-  return { engine, clock, chain, database, startNode, expectEnd, signAs }
+  return { engine, clock, chain, database, databaseUrl: url, startNode, expectEnd, signAs }
 }

@@ -11,6 +11,7 @@ import { openFixtures } from './formats/fixture-formats'
 import { findSourceFormats } from './formats/source-formats'
 import { installRelease, readJson, releaseIn } from './installed-release'
 import { recordInterrupted } from './interrupted/record-interrupted'
+import { recordPaidOnce } from './paid-once/record-paid-once'
 import { recordBrickResults } from './record-brick-results.mjs'
 import { recordInstallation } from './record-installation'
 import { type Files, recordInterfaces } from './record-interfaces'
@@ -29,7 +30,7 @@ function writeFiles(folder: string, files: Files): void {
   for (const [file, content] of Object.entries(files))
     writeFileSync(
       path.join(folder, file),
-      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
+      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^graphs/.test(file) ? 1 : 2)}\n`,
     )
 }
 
@@ -49,15 +50,16 @@ async function record(workFolder: string, revision: string, tarball: string | un
   const [problem] = checkVersions(releases)
   if (problem) throw new Error(problem)
 
-  console.log('Recording its commands, bricks, graphs and SDK.')
+  console.log('Recording its graphs, bundles and packages.')
   const interfaces = await recordInterfaces(release)
-  console.log('Recording two installations.')
+  console.log('Recording three installations.')
   const recordings = [recordInstallation(release), recordInterrupted(releaseIn(path.join(workFolder, 'interrupted'), release))] as const
   // Both must have stopped their processes before a failure removes their folders.
   await Promise.allSettled(recordings)
   const draft = path.join(workFolder, 'recording')
   writeFiles(draft, { ...interfaces, ...(await recordings[0]) })
   writeFiles(path.join(draft, 'interrupted'), await recordings[1])
+  writeFiles(path.join(draft, 'separate'), await recordPaidOnce(releaseIn(path.join(workFolder, 'separate'), release)))
 
   console.log('Checking that no format is missing.')
   const position = releases.findIndex((one) => one.commit === name)

@@ -10,6 +10,8 @@ export const RECEIVERS = {
   upkeep: `0x${'25'.repeat(20)}`,
   unpaid: `0x${'26'.repeat(20)}`,
   held: `0x${'27'.repeat(20)}`,
+  once: `0x${'28'.repeat(20)}`,
+  rearmed: `0x${'29'.repeat(20)}`,
 } as const
 
 /** `logs` emits the data of each call, so that a test can count the calls. */
