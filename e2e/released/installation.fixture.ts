@@ -11,7 +11,16 @@ import { readReleased } from './releases.fixture'
 export interface Expected {
   workflows: string[]
   /** `is` names the purpose of a deployment. A deployment without it is a schedule. */
-  deployments: { id: string; name: string; status: string; runs: number; is?: string; versions?: number; operatorReason?: string }[]
+  deployments: {
+    id: string
+    name: string
+    status: string
+    runs: number
+    is?: string
+    bundleId?: string
+    versions?: number
+    operatorReason?: string
+  }[]
   runs: number
   settled: { id: string; amount?: string }[]
   feeds?: { deployment: string; address: string }[]

@@ -6,9 +6,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ChainInfo, Deployment } from '@/app/_schemas'
 import { ANCHOR_ADDRESS } from '@/engine/contracts/addresses.gen'
 import { IS_FULL_RUN } from '@/engine/contracts/model-share.fixture'
-import type { Evidence } from '@/engine/core'
+import type { Evidence, Graph } from '@/engine/core'
 import { PHAT } from '../instance'
 import { testRelease } from './ea396256-tests.fixture'
+import { confirmChanges, errorsOf } from './graphs.fixture'
 import { type Expected, type ReleasedInstallation, type Source, startReleased } from './installation.fixture'
 import { testRecorded } from './recorded-tests.fixture'
 import { readReleased, releases } from './releases.fixture'
@@ -27,9 +28,9 @@ const recordings = releases.flatMap(({ commit, folder }) => [
   { name: commit, folder },
   { name: `${commit}/separate`, folder: path.join(folder, 'separate') },
 ])
-const cases = recordings.flatMap((release) =>
-  SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
-)
+const cases = recordings
+  .filter(({ folder }) => existsSync(path.join(folder, 'expected.json')))
+  .flatMap((release) => SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })))
 
 // The oldest release has had the most migrations, and the newest has the most features. packed-evidence.slow.test.ts migrates every archive.
 const selected = cases.filter(({ name }, at) => IS_FULL_RUN || at === 0 || name === releases.at(-1)?.commit)
@@ -52,15 +53,16 @@ describe.each(selected)('release $name, started from its $source', ({ name: rele
     expect(workflows.map(({ name }) => name).sort()).toEqual(expected.workflows.toSorted())
   })
 
-  test('shows each deployment with its status, runs and usage, and its graph still compiles to its bundle id', async () => {
+  test('shows each deployment with its status, runs, usage and bundle id, and a graph that compiles', async () => {
     const { deployments } = await api.json<{ deployments: { id: string; runs: number }[] }>('deployments')
     expect(deployments).toHaveLength(expected.deployments.length)
-    for (const { id, name, status, runs } of expected.deployments) {
+    for (const { id, name, status, runs, bundleId = expect.any(String) } of expected.deployments) {
       const listed = deployments.find((deployment) => deployment.id === id)
       expect(listed).toMatchObject({ name, status })
       expect(listed?.runs, name).toBeGreaterThanOrEqual(runs)
-      const { graph, bundleId } = await api.json<{ graph: object; bundleId: string }>(`deployments/${id}`)
-      expect(await api.json('compile', { body: { graph } }), name).toMatchObject({ bundleId })
+      const shown = await api.json<{ graph: Graph; bundleId: string }>(`deployments/${id}`)
+      expect(shown.bundleId, name).toEqual(bundleId)
+      expect(errorsOf(confirmChanges(shown.graph)), name).toEqual([])
       const { sums } = await api.json<{ sums: { bytes: number } }>(`operator/usage?search=${id}`)
       if (runs > 0) expect(sums.bytes, name).toBeGreaterThan(0)
     }
@@ -107,7 +109,7 @@ describe.each(selected)('release $name, started from its $source', ({ name: rele
 
   // The runs that these tests add come after the checks above, and fill the time until a schedule is due.
   if (release === 'ea396256') testRelease(() => api)
-  if (existsSync(path.join(folder, 'sdk.json'))) testRecorded(folder, source, () => api)
+  if ('metrics' in expected && !release.endsWith('/separate')) testRecorded(folder, source, () => api)
 
   const schedules = expected.deployments.filter(({ is = 'schedule' }) => is === 'schedule')
   if (schedules.length > 0)

@@ -8,15 +8,15 @@ const read = (file: string) => readFileSync(path.resolve(import.meta.dirname, '.
 const { version } = JSON.parse(read('package.json'))
 const HOW_TO_RECORD = 'Record a release with “npm run release:record”, as scripts/release/README.md describes.'
 
-const FILES_OF_EVERY_RELEASE = `bricks.json bundle-ids.json cli-help.txt evidence.json expected.json graphs.json installation.tar.br
-  migrations.json openapi.json`.split(/\s+/)
+const FILES_OF_EVERY_RELEASE = ['evidence.json', 'expected.json', 'graphs.json', 'installation.tar.br', 'migrations.json']
 const NEWER_FILES = [
-  'bricks-earlier.json',
+  'bundles.json',
   'contracts-package.json',
   'digests.json',
   'init-project.json',
   'installation.backup',
-  'sdk.json',
+  'interrupted/interrupted.json',
+  'separate/paid-once.json',
 ]
 
 test('every release has its fixtures, and the previous one has all that are recorded today', () => {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { bricks as catalogue } from '../../bricks'
-import { exportedNames } from '../../scripts/release/exported-names'
 import * as client from './client'
+import { exportedNames } from './exported-names.fixture'
 import * as sdk from './index'
 
 // Every name here is released. Add to these lists with care, and never remove from them.

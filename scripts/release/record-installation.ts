@@ -57,7 +57,6 @@ async function fillAndRecord(running: Running): Promise<Files> {
   const metrics: Record<string, string[]> = {}
   for (const [part, origin] of Object.entries(metricsOrigins)) metrics[part] = await readMetricNames(origin, THROWAWAY.accessToken)
   const files: Files = {
-    'openapi.json': JSON.parse(await download(running, 'openapi.json')),
     'offence.json': proof,
     'proposal.json': proposals.file,
   }

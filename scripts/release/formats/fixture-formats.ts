@@ -45,7 +45,7 @@ async function openWithCommand(command: string, file: string): Promise<string[]>
   }
 }
 
-/** Parses one graph of each format. `e2e/released/bundle-ids.fixture.ts` compiles all released ones. */
+/** Parses one graph of each format. `e2e/released/graphs.fixture.ts` compiles all released ones. */
 function openGraphs(file: string): string[] {
   const graphs = Object.values(JSON.parse(readFileSync(file, 'utf8')))
   const byFormat = new Map(graphs.map((graph) => [headSchema.parse(graph).format, graph]))
