@@ -85,7 +85,6 @@ export { approversOf, formerOwnerOf, isKeyChange } from './protocol/deploy/appro
 export { deployedName } from './protocol/deploy/deployed-name'
 export { deploymentIdOf } from './protocol/deploy/deployment-id'
 export { draftTransfer } from './protocol/deploy/draft-transfer'
-export { LEDGER_SIGNATURES } from './protocol/deploy/features'
 export { HARM_TITLES, HARMS, type Harm, harmOf, isSevere, withoutConfirmed } from './protocol/deploy/harm'
 export { actMessage } from './protocol/deploy/message'
 export { addressOf, type OwnerKey, ownerKeyOf } from './protocol/deploy/owner-key'

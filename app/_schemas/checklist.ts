@@ -13,10 +13,6 @@ const itemSchema = z.object({
   id: itemId,
   title: z.string(),
   state: z.enum(['done', 'open', 'waived']),
-  isUnchecked: z
-    .literal(true)
-    .optional()
-    .meta({ description: 'Only 0.5.0 sets it, on a done item whose check has not finished. Such an item is now open.' }),
   summary: z.string(),
   findings: z.array(
     checklistRiskSchema.extend({

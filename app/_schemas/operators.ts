@@ -24,14 +24,13 @@ export const nodeOperatorSchema = z.object({
     .boolean()
     .exactOptional()
     .meta({ description: 'Whether its node is older than the installation. Absent until it has connected.' }),
-  canRecover: z.boolean().exactOptional().meta({ description: 'Whether its node’s version keeps deployments for their recovery.' }),
   about: z
     .object({
       program: z.string(),
       runtime: z
         .object({ node: z.string(), tzdata: z.string() })
         .exactOptional()
-        .meta({ description: 'Its versions of Node.js and of the time zone data. Absent before 0.4.0.' }),
+        .meta({ description: 'Its versions of Node.js and of the time zone data.' }),
       bricks: z.record(z.string(), z.array(z.int())),
       chains: z.array(z.string()),
       secrets: z.array(z.object({ owner: hexBytes, name: z.string(), hosts: z.array(z.string()) })),
@@ -39,9 +38,9 @@ export const nodeOperatorSchema = z.object({
       finality: z
         .record(z.string(), z.object({ tag: z.enum(['latest', 'safe', 'finalized']), confirmations: z.int() }))
         .exactOptional()
-        .meta({ description: 'The finality that it has detected for each EVM chain. Absent before 0.4.0.' }),
-      families: z.array(z.string()).exactOptional().meta({ description: 'The chain families that it supports. Only `evm` if absent.' }),
-      features: z.array(z.string()).exactOptional().meta({ description: 'What its version can do that earlier ones could not.' }),
+        .meta({ description: 'The finality that it has detected for each EVM chain.' }),
+      families: z.array(z.string()).exactOptional().meta({ description: 'The chain families that it supports.' }),
+      features: z.array(z.string()).exactOptional().meta({ description: 'What it can do, such as `in-enclave`.' }),
       refusedCalls: z.array(z.string()).exactOptional().meta({ description: 'The Substrate pallets and calls that it refuses.' }),
       requestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for each owner.' }),
       totalRequestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for all owners together.' }),

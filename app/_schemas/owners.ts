@@ -18,5 +18,5 @@ export const ownerSchema = z.object({
 export type OwnerAccount = z.output<typeof ownerSchema>
 /** `GET owners/{key}`. */
 export const ownerReplySchema = ownerSchema.extend({
-  signInSite: z.string().optional().meta({ description: 'The origin that a sign-in at this address may name. Absent before 0.6.0.' }),
+  signInSite: z.string().optional().meta({ description: 'The origin that a sign-in at this address may name.' }),
 })

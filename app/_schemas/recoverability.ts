@@ -11,8 +11,8 @@ export const recoverabilitySchema = z.object({
     z.object({
       name: z.string(),
       address: evmAddress,
-      copy: z.enum(['confirmed', 'pending', 'refused', 'outdated', 'offline', 'unknown']).meta({
-        description: '`outdated`: its version cannot recover deployments. `unknown`: it is not an operator of this installation.',
+      copy: z.enum(['confirmed', 'pending', 'refused', 'offline', 'unknown']).meta({
+        description: '`unknown`: it is not an operator of this installation.',
       }),
     }),
   ),

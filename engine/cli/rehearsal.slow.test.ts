@@ -138,7 +138,6 @@ test('a request that cannot be rehearsed is refused with its reason', async () =
 })
 
 test.each([
-  ['is older', () => new Response('Not found', { status: 404 }), 'does not support rehearsals'],
   ['refuses', () => Response.json({ code: 'replies_withheld', detail: 'It uses a secret.' }, { status: 403 }), 'It uses a secret.'],
   ['replies with something else', () => Response.json({ counts: {} }), 'is not a rehearsal'],
 ])('a dry run still succeeds if the installation %s', async (_, respond, message) => {

@@ -31,7 +31,7 @@ test.each([null, { status: 'paused', reason: 'Too costly', atMs: 0 }])(
 
 test('offline operators have no second card while a finding reports their outage', () => {
   const problems = [
-    { code: 'node_cannot_recover', message: 'Ada runs an old version.', remedy: '' },
+    { code: 'node_owner_refused', message: 'Ada refuses the owner.', remedy: '' },
     { code: 'operator_not_ready', message: 'Ben and Cleo are offline.', remedy: '' },
   ]
   const recoveryOf = (...copies: string[]) => ({ needed: 3, nodes: copies.map((copy) => ({ copy })), problems })
@@ -39,7 +39,7 @@ test('offline operators have no second card while a finding reports their outage
   const findings = [{ cause: 'operators_offline' }]
   expect(show({ recovery })).toContain('would not survive')
   expect(show({ recovery, findings })).toBe('')
-  expect(show({ recovery: recoveryOf('outdated', 'outdated', 'offline', 'offline'), findings })).toContain('Ada runs an old version.')
+  expect(show({ recovery: recoveryOf('refused', 'refused', 'offline', 'offline'), findings })).toContain('Ada refuses the owner.')
 })
 
 test('a pending handover is not hidden in a tab', () => {

@@ -3,12 +3,6 @@ import { Badge } from '@/app/_ui/display/badge'
 import { Mono } from '@/app/_ui/display/mono'
 import { operatorsTexts as texts } from './texts'
 
-/** Marks a node that cannot recover deployments, or else one that is older than the installation. */
-function UpgradeBadge({ operator: { isBehind, canRecover } }: { operator: NodeOperator }) {
-  if (canRecover === false) return <Badge tone="warn">{texts.cannotRecover}</Badge>
-  return isBehind ? <Badge tone="idle">{texts.behind}</Badge> : null
-}
-
 /** The version that a node reports, and whether it needs an upgrade. */
 export const NodeVersion = ({ operator }: { operator: NodeOperator }) => (
   <span
@@ -16,6 +10,6 @@ export const NodeVersion = ({ operator }: { operator: NodeOperator }) => (
     className="inline-flex items-center gap-x-2 max-md:flex-col max-md:items-start max-md:py-1"
   >
     <Mono className="block max-w-40 truncate">{operator.about?.program ?? '–'}</Mono>
-    <UpgradeBadge operator={operator} />
+    {operator.isBehind && <Badge tone="idle">{texts.behind}</Badge>}
   </span>
 )

@@ -28,19 +28,10 @@ test('each row has the operator’s status, last poll, source and self-reported 
   expect(rows[2]).toMatch(/Newcomer.*Never connected.*Never.*–/)
 })
 
-test('a node that is behind the installation or cannot recover deployments is marked', () => {
-  const marked = [
-    sampleOperator({ isBehind: false, canRecover: true }),
-    sampleOperator({ address: `0x${'b2'.repeat(20)}`, isBehind: true, canRecover: true }),
-    sampleOperator({ address: `0x${'c3'.repeat(20)}`, isBehind: true, canRecover: false }),
-  ]
+test('a node that is behind the installation is marked', () => {
+  const marked = [sampleOperator({ isBehind: false }), sampleOperator({ address: `0x${'b2'.repeat(20)}`, isBehind: true })]
   const [, ...rows] = render({ operators: marked, onRemove: undefined }).split('</tr>')
-  expect(rows.slice(0, 3).map((row) => /Older version|Cannot recover/.exec(row)?.[0])).toEqual([
-    undefined,
-    'Older version',
-    'Cannot recover',
-  ])
-  expect(rows[3]).toContain('Ask its operator to upgrade')
+  expect(rows.slice(0, 2).map((row) => row.includes('Older version'))).toEqual([false, true])
 })
 
 test('only admins can remove operators, and only those that were added', () => {

@@ -71,9 +71,6 @@ export function OperatorList({
         rows={operators}
         rowKey={({ address }) => address}
       />
-      {operators.some(({ canRecover }) => canRecover === false) && (
-        <p className="border-line border-t px-4 py-2 text-ink-2 text-xs">{texts.upgradeNote}</p>
-      )}
     </Card>
   )
 }

@@ -25,8 +25,6 @@ export const operatorsTexts = {
   version: 'Version',
   runtimeOf: ({ node, tzdata }: { node: string; tzdata: string }) => `Node.js ${node}, tzdata ${tzdata}`,
   behind: 'Older version',
-  cannotRecover: 'Cannot recover',
-  upgradeNote: 'A node marked “Cannot recover” keeps no copy of its deployments. Ask its operator to upgrade it.',
   selfReported: 'self-reported',
   actions: 'Actions',
   empty: {

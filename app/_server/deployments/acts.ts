@@ -23,7 +23,7 @@ import { storedSealWarnings, unprotectedSealWarnings } from '../owners/seals'
 import { otherJobWarnings } from '../safe-grants/other-jobs'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
-import { recoveryWarnings, runtimeWarnings } from './operator-views'
+import { runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
 import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
 import { approverKeyWarnings } from './warnings/approver-key-warnings'
@@ -189,7 +189,6 @@ async function withWarnings(act: OwnerAct, bundle: Bundle, version: Omit<DeployR
           ...(await otherJobWarnings(bundle.content, running?.content)).filter(({ needsConfirmation }) => needsConfirmation),
           ...(formerOwnerOf(act) ? [OWNER_REPLACED_WARNING] : []),
           ...(await approverKeyWarnings(act.terms, running?.terms.approvers, request)),
-          ...(await recoveryWarnings(act.terms)),
           ...(await readFinalityWarnings(bundle.content, act.terms)),
           ...(await runtimeWarnings(bundle.content, act.terms)),
           ...unprotectedSealWarnings(act.terms, running?.terms),

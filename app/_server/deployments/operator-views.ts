@@ -1,8 +1,8 @@
 import { concatHex, decodeFunctionResult, encodeFunctionData, type Hex, keccak256 } from 'viem'
 import type { DeploymentWarning, Handover, NamedOperator } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { type BundleContent, type DeploymentTerms, type Operator, operatorsOf, quorumOf } from '@/engine/core'
-import { ANCHOR_ADDRESS, anchorAbi, type Chain, OWN_RUNTIME, outdatedNodesProblem, runtimeDifferences, zonesIn } from '@/engine/server'
+import { type BundleContent, type DeploymentTerms, type Operator, operatorsOf } from '@/engine/core'
+import { ANCHOR_ADDRESS, anchorAbi, type Chain, OWN_RUNTIME, runtimeDifferences, zonesIn } from '@/engine/server'
 import { installation } from '../installation'
 
 /** Adds to an operator what the installation knows about its node, if anything. */
@@ -23,22 +23,6 @@ export async function viewOperators(terms: DeploymentTerms): Promise<NamedOperat
   if (!operators) return null
   const operatorsByAddress = new Map((await installation().listOperators()).map((operator) => [operator.address, operator]))
   return operators.map((operator) => withPresence(operator, operatorsByAddress.get(operator.address)))
-}
-
-/** Warns if terms name operators whose nodes would not keep the deployment for its recovery. */
-export async function recoveryWarnings(terms: Pick<DeploymentTerms, 'committee'>): Promise<DeploymentWarning[]> {
-  const named = operatorsOf(terms)
-  if (!named) return []
-  const records = await installation().listOperators()
-  const outdated = named.filter(({ address }) => records.some((one) => one.address === address && one.canRecover === false))
-  if (outdated.length === 0) return []
-  const problem = outdatedNodesProblem(outdated.map(({ name }) => name).sort())
-  const { q } = quorumOf(named.length)
-  const consequence =
-    named.length - outdated.length < q
-      ? 'The deployment would not survive the loss of this installation.'
-      : `A recovery needs ${q} of the other nodes.`
-  return [{ ...problem, message: `${problem.message} ${consequence}` }]
 }
 
 /** Warns if the nodes that terms name can give a workflow different results. */

@@ -31,8 +31,7 @@ export function feeCapWarnings(
       code: 'group_fee_cap',
       chain,
       message: `If all ${group.feeds} feeds are due, the group stops writing above about ${gwei(maxWei)} gwei, where it exceeds the default fee cap of RPC nodes. The gas price on ${name} ${comparison}.`,
-      remedy:
-        'Split the feeds over several deployments, or ask an admin for an RPC node with a higher fee cap. Have any operators upgrade to 0.4.0, because earlier nodes reserve four times the gas.',
+      remedy: 'Split the feeds over several deployments, or ask an admin for an RPC node with a higher fee cap.',
     }
   })
 }

@@ -1,29 +1,16 @@
 import { numberToHex } from 'viem'
 import { expect, test } from 'vitest'
 import * as server from '@/engine/server'
-import { canAllReadState, secretCommands, stateReceiversOf } from './quote-operators'
+import { canCarryState, secretCommands } from './quote-operators'
 import { operatorWarnings } from './quote-warnings'
 
 const [owner, other] = [1, 2].map((n) => numberToHex(n, { size: 20 }))
-const current = { features: [server.CARRIED_STATE.name] }
 
 test.each([
-  ['named operators', 'deviation', { operators: [{ address: 'new' }] }, ['new']],
-  ['no simulated workers', 'deviation', { n: 4 }, undefined],
-  ['nobody, in a workflow without state', 'interval', { operators: [{ address: 'new' }] }, undefined],
-])('state is carried to %s', (_, brick, committee, expected) => {
-  expect(stateReceiversOf({ plan: { steps: [{ brick, version: 1 }] } }, { committee })).toEqual(expected)
-})
-
-test.each([
-  [['new'], true],
-  [['new', 'old'], false],
-])('state is carried only if every named node can read it: %j', (named, expected) => {
-  const nodes = [
-    { address: 'new', about: current },
-    { address: 'old', about: {} },
-  ]
-  expect(canAllReadState(named, nodes)).toBe(expected)
+  ['simulated workers', 'deviation', { n: 4 }],
+  ['operators, in a workflow without state', 'interval', { operators: [{ address: 'new' }] }],
+])('no state is carried to %s', async (_, brick, committee) => {
+  expect(await canCarryState(owner, { plan: { steps: [{ brick, version: 1 }] } }, { committee })).toBe(false)
 })
 
 test.each([

@@ -1,8 +1,8 @@
 import type { Quote } from '@/app/_schemas'
 import { type BundleContent, findBrick, type OwnerKey, operatorsOf, type SecretNeed } from '@/engine/core'
-import { CARRIED_STATE, type Engine, findCallOnlyChains, missingCapabilities, operatorNeeds, setSecretCommand } from '@/engine/server'
+import { missingCapabilities, operatorNeeds, setSecretCommand } from '@/engine/server'
 import { catalogue } from '../catalogue'
-import { recoveryWarnings, runtimeWarnings, withPresence } from '../deployments/operator-views'
+import { runtimeWarnings, withPresence } from '../deployments/operator-views'
 import { requestLimitWarnings } from '../deployments/warnings/request-limit-warnings'
 import { tokenWarnings } from '../deployments/warnings/token-warnings'
 import { installation } from '../installation'
@@ -19,8 +19,7 @@ export async function quoteOperators(
   const { content, owner } = planned
   const operatorsByAddress = new Map((await installation().listOperators()).map((operator) => [operator.address, operator]))
   const named = new Map((operatorsOf(terms) ?? []).map((operator) => [operator.address, operator]))
-  const callOnlyChains = operatorsByAddress.size > 0 ? await findCallOnlyChains(installation(), terms) : []
-  const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue, callOnlyChains)
+  const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue)
   const loadOf = operatorsByAddress.size > 0 ? await installation().readNodeLoads(planned) : undefined
   const operators = [...named.values(), ...[...operatorsByAddress.values()].filter(({ address }) => !named.has(address))].map(
     (operator) => {
@@ -43,7 +42,6 @@ export async function quoteOperators(
     warnings: [
       ...(loadOf ? requestLimitWarnings(ready, loadOf) : []),
       ...tokenWarnings(content, named.size, Date.now()),
-      ...(await recoveryWarnings(terms)),
       ...(await runtimeWarnings(content, terms)),
     ],
   }
@@ -61,24 +59,8 @@ export const secretCommands = (
     return setSecretCommand({ name, hosts: [...new Set([...(present ?? []), ...hosts])] }, owner)
   })
 
-/**
- * Whether the named operators can take over a deployment’s state from simulated workers. One older node rules that out, because it could
- * not read the terms, and the committee would tolerate one fault less.
- */
-export async function canCarryState(deployment: OwnerKey, content: BundleContent, terms: QuotedTerms): Promise<boolean> {
-  const named = stateReceiversOf(content, terms)
-  if (!named || !(await installation().hasStateToCarry(deployment))) return false
-  return canAllReadState(named, await installation().listOperators())
-}
-
-/** Returns the addresses of the operators that would receive a workflow’s state, or undefined if it has no state or no operators. */
-export function stateReceiversOf({ plan }: BundleContent, terms: QuotedTerms): string[] | undefined {
+/** Whether a deployment has a state of simulated workers that the named operators can take over. */
+export async function canCarryState(deployment: OwnerKey, { plan }: BundleContent, terms: QuotedTerms): Promise<boolean> {
   const isStateful = plan.steps.some(({ brick, version }) => findBrick(catalogue, brick, version)?.stateful)
-  return isStateful ? operatorsOf(terms)?.map(({ address }) => address) : undefined
-}
-
-/** Whether every named node that has described itself can read a carried state. */
-export function canAllReadState(named: readonly string[], operators: Awaited<ReturnType<Engine['listOperators']>>): boolean {
-  const nodes = operators.flatMap(({ address, about }) => (about && named.includes(address) ? about : []))
-  return nodes.every(({ features }) => features?.includes(CARRIED_STATE.name))
+  return isStateful && operatorsOf(terms) !== undefined && (await installation().hasStateToCarry(deployment))
 }

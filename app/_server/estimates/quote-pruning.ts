@@ -5,7 +5,7 @@ import { type BundleContent, type DeploymentTerms, operatorsOf } from '@/engine/
 import { assumePace, combineKeptStates, pruningWarnings, stateNeedsOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
-import { readNodeSupport, readPaces } from './quote-timing'
+import { readPaces } from './quote-timing'
 
 const BLOCK_TIME_WAIT_MS = 3_000
 
@@ -14,7 +14,7 @@ export async function quotePruning(
   content: BundleContent,
   terms: Pick<DeploymentTerms, 'targets' | 'committee'>,
 ): Promise<DeploymentWarning[]> {
-  const deployed = { content, terms, nodes: await readNodeSupport(terms) }
+  const deployed = { content, terms }
   const ids = new Set(stateNeedsOf({ ...deployed, paceOf: assumePace }, catalogue).map(({ chain }) => chain))
   const chains = (await Promise.all([...ids].map(measureChain))).flat()
   if (chains.length === 0) return []

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Quote } from '@/app/_schemas'
-import { type BundleContent, type DeploymentTerms, operatorsOf, quorumOfTerms } from '@/engine/core'
-import { assumePace, type ChainPace, chainOverHttp, chainReaderOf, createHttp, measurePace, nodeSupportOf, timingOf } from '@/engine/server'
+import type { BundleContent, DeploymentTerms } from '@/engine/core'
+import { assumePace, type ChainPace, chainOverHttp, chainReaderOf, createHttp, measurePace, timingOf } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 import { createShortCache } from '../short-cache'
@@ -10,19 +10,11 @@ import { createShortCache } from '../short-cache'
 const MEASURE_MS = 3_000
 const measured = createShortCache<ChainPace>({ ttlMs: 30_000, maxSize: 100 })
 
-/** Says how soon a workflow would react and how often it could act, on its chains and with its committee’s nodes. */
-export async function quoteTiming(content: BundleContent, terms: Pick<DeploymentTerms, 'targets' | 'committee'>): Promise<Quote['timing']> {
+/** Says how soon a workflow would react and how often it could act, on its chains. */
+export async function quoteTiming(content: BundleContent, terms: Pick<DeploymentTerms, 'targets'>): Promise<Quote['timing']> {
   const written = Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain))
-  const [nodes, paceOf] = await Promise.all([readNodeSupport(terms), readPaces([...written, ...content.permissions.chainsRead])])
-  return timingOf({ content, terms, nodes, paceOf, nowMs: Date.now() }, catalogue)
-}
-
-/** Returns the newest delivery rules that a quorum of the committee supports. */
-export async function readNodeSupport(terms: Pick<DeploymentTerms, 'committee'>): Promise<ReturnType<typeof nodeSupportOf>> {
-  const named = operatorsOf(terms)
-  const known = named ? await installation().listOperators() : []
-  const abouts = named?.map(({ address }) => known.find((operator) => operator.address === address)?.about)
-  return abouts ? nodeSupportOf(abouts, quorumOfTerms(terms).q) : 'current'
+  const paceOf = await readPaces([...written, ...content.permissions.chainsRead])
+  return timingOf({ content, terms, paceOf, nowMs: Date.now() }, catalogue)
 }
 
 /** Measures the pace of chains, and returns its lookup. */

@@ -80,7 +80,7 @@ export function operatorWarnings(operators: Quote['operators'], isChangeover: bo
         : 'Changing to operators empties the workflow’s state, and cannot be undone.',
       remedy: carriesState
         ? 'Deal with the open items first, because operators cannot sign a call of simulated workers again.'
-        : 'Check that the workflow is safe with an empty state: earlier actions may be repeated. Keeping it needs version 0.5.0 or later on all nodes and for deploying.',
+        : 'Check that the workflow is safe with an empty state: earlier actions may be repeated. To keep it, deploy with the term “carriesState”.',
     })
   return warnings
 }

@@ -29,7 +29,7 @@ beforeAll(async () => {
   alice = await testKey('//Alice')
   graph = feedGraph(installation.source.origin)
   const about = {
-    program: '1',
+    program: '1.0.0',
     bricks: Object.fromEntries(graph.nodes.map(({ brick, version }) => [brick, [version]])),
     secrets: [],
     owners: [alice.owner],
@@ -70,9 +70,7 @@ async function sign(more: Partial<DeploymentTerms>, id?: Hex) {
     body: { graph, signed },
   })
   expect(body).toMatchObject({ id: quoted.deployment })
-  expect(body.warnings ?? []).toEqual(
-    quoted.warnings.filter(({ chain, code }) => chain || code === 'node_cannot_recover' || code === 'node_host_rules'),
-  )
+  expect(body.warnings ?? []).toEqual(quoted.warnings.filter(({ chain }) => chain))
   return { id: body.id, quoted, feed: quoted.targets[0]?.address ?? zeroAddress, forwarder: quoted.targets[0]?.forwarder ?? zeroAddress }
 }
 
@@ -104,8 +102,7 @@ test('operators are their own founders, and each is checked against the workflow
     [true, []],
     [false, []],
   ])
-  expect(codesOf(quoted)).toEqual(expect.arrayContaining(['operator_not_ready', 'few_operators', 'node_host_rules']))
-  expect(quoted.warnings.find(({ code }) => code === 'node_cannot_recover')?.message).toContain('would not survive')
+  expect(codesOf(quoted)).toEqual(expect.arrayContaining(['operator_not_ready', 'few_operators']))
   expect((await quote({ ...secondGeneration(operators), owner: undefined })).committee.eligible).toBe(3)
 })
 

@@ -6,16 +6,13 @@ import { blake2b } from '@noble/hashes/blake2.js'
 import { bytesToHex, createTestClient, http } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { readyOperators } from '@/engine/adapters/nodes/ready-operators.fixture'
-import { createStore } from '@/engine/adapters/prisma/store'
 import { verifyEvidence } from '@/engine/analysis/dry-run/verify-evidence'
 import { serveApi } from '@/engine/cli/deploying/api.fixture'
 import { main } from '@/engine/cli/main'
 import { actMessage, addressOf, approvalMessage, textBytes } from '@/engine/core'
 import { loadBricksOf } from '@/engine/host/start/load-catalogue'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
-import { secondGeneration, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
-import { upgradeFieldsOf } from '@/engine/sdk'
+import { secondGeneration } from '@/engine/runtime/testing/second-generation.fixture'
 import { requireToken, root, serveTeam, Visitor } from '../team/team.fixture'
 
 const outsider = new Visitor()
@@ -116,44 +113,6 @@ test('a Ledger can own or approve, an Ethereum wallet can own, and the evidence 
     expect(evidence).toMatchObject({ features: [feature], run: { end: 'settled' } })
     expect(await verifyEvidence(evidence, loadBricksOf)).toMatchObject({ ok: true })
   }
-})
-
-test('with too many older nodes, a Ledger can only pause, and the others can still approve', { timeout: 120_000 }, async () => {
-  const store = createStore(team.settings.databaseUrl, { connections: 1 })
-  onTestFinished(() => store.close())
-  const [owner, approver, other] = [software(8), ledger(9), software(10)]
-  const operators = testOperators('North', 'East', 'South', 'West')
-  const terms = termsWith([approver.key, other.key], operators)
-  await readyOperators(store, { signed: { act: { owner: owner.key, terms } }, bundleText: bundleOf(graph).text })
-  async function downgrade({ address }) {
-    const { about } = await store.operator(address)
-    const features = about.features.filter((name) => !name.endsWith('-signatures'))
-    await store.recordPoll({ address, about: { ...about, features }, signedMs: 2, atMs: Date.now(), maxGapMs: 0 })
-  }
-  await downgrade(operators[0])
-  const earlier = await deploy(ledger(8), terms)
-  await downgrade(operators[1])
-  const names = `${operators[0].name} and ${operators[1].name}`
-  await expect(deploy(ledger(8), terms)).rejects.toThrow(names)
-  await expect(deploy(ethereumWallet, terms)).rejects.toThrow(`an Ethereum wallet’s signature, which the nodes of ${names}`)
-
-  const { versions, keyChanges } = await root.does('getDeployment', { params: { id: earlier.id } })
-  const { nextNonce } = await root.does('getOwner', { params: { key: owner.key } })
-  const fields = await upgradeFieldsOf(
-    { signedAct: versions[0].signed, keyChanges, earlierActs: [] },
-    { owner: owner.key, nextNonce },
-    terms,
-  )
-  const upgrade = await sign(owner, { action: 'upgrade', deployment: earlier.id, terms, ...fields })
-  expect(await root.tries('createProposal', { body: { signed: upgrade } })).toBe('operators_not_ready')
-
-  const { id } = await deploy(owner, terms)
-  await root.does('pauseDeployment', { params: { id }, body: { signed: await sign(ledger(8), { action: 'pause', deployment: id }) } })
-  const proposal = await root.does('createProposal', { body: { signed: await sign(owner, { action: 'resume', deployment: id }) } })
-  const by = (key) => ({ params: { id: proposal.id }, body: approvalBy(key, proposal.signed) })
-  expect(await outsider.tries('approveProposal', by(approver))).toBe('operators_not_ready')
-  expect(await outsider.does('approveProposal', by(other))).toMatchObject({ status: 'applied' })
-  expect(await warningsOf(terms, 'ledger_unsupported')).toMatchObject([{ message: expect.stringContaining(names) }])
 })
 
 test('phat deploy --require-confirmed refuses until the approver has run phat approve', { timeout: 120_000 }, async () => {

@@ -153,6 +153,7 @@ export const FAULTS: Record<Cause, FaultFacts> = {
   transaction_cancelled: checked('transaction_cancelled', chain),
   relayer_low: checked('relayer_low', chain),
   committee_degraded: checked('committee_degraded'),
+  operator_outdated: checked('operator_outdated'),
   enclave_outdated: checked('enclave_outdated'),
   safe_too_wide: checked('safe_too_wide', chain),
   source_gone: checked('source_gone'),

@@ -12,7 +12,6 @@ const operatorOf = (name: string, byte: string, changes: Partial<NodeOperatorDet
   seenMs: Date.now() - 4000,
   isOnline: true,
   isBehind: false,
-  canRecover: true,
   about: { program: '1.4.0', bricks: { median: [1] }, chains: ['eip155:31337'], secrets: [], owners: 'any' },
   uptime: {
     percent: 98.2,
@@ -39,7 +38,7 @@ const newcomer = operatorOf('Delta Validators', 'd4', {
 export const operators = [
   alpine,
   operatorOf('Baltic Staking', 'b2', { isOnline: false, seenMs: Date.now() - 3_600_000, isBehind: true }),
-  operatorOf('Pool c3c3c3c3', 'c3', { source: 'pool', isBehind: true, canRecover: false }),
+  operatorOf('Pool c3c3c3c3', 'c3', { source: 'pool', isBehind: true }),
   newcomer,
 ]
 

@@ -130,7 +130,7 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
       (await call({ ...defaultLimits, method: 'signHandover', args: [task] }, resultSchemas.signHandover)).result,
     async signExtrinsic(task) {
       const request: Request = { ...defaultLimits, timeoutMs: EXTRINSIC_TIMEOUT_MS, method: 'signExtrinsic', args: [task] }
-      return (await call(request, resultSchemas.signExtrinsic).catch(explainUnknownMethod('sign for Substrate chains'))).result
+      return (await call(request, resultSchemas.signExtrinsic)).result
     },
     async recall(task) {
       const request: Request = { ...defaultLimits, maxAnswerBytes: MAX_ANSWER_BYTES, method: 'recall', args: [task] }
@@ -146,21 +146,6 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 }
 
 const limitsOf = ({ bundleText }: MemberTask) => bundleSchema.pick({ limits: true }).loose().parse(JSON.parse(bundleText)).limits
-
-/**
- * A node whose version predates a method reports only that it cannot parse the task. Only a node of an earlier release can lack a method,
- * so the text that is parsed here is what such a release sends, whatever the wording is today.
- */
-const explainUnknownMethod =
-  (ability: string) =>
-  (error: unknown): never => {
-    const { code, message } = Fault.from(error)
-    if (code !== 'node_task_invalid' || !message.includes(' at method:')) throw error
-    throw new Fault(code, `The node runs a version of Phat Bricks that cannot ${ability}.`, {
-      remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
-      cause: error,
-    })
-  }
 
 const nodeSilentFault = (message: string): Fault =>
   new Fault('worker_silent', message, { remedy: 'Ask the operator to check “phat node status”.' })

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { Signer } from '../../interfaces'
+import { OLDEST_NODE_RELEASE } from '../../protocol/deploy/node-release'
 import { testKey } from '../../runtime/testing/saved-chain.fixture'
 import { MAX_CLAIMS_PER_HOUR } from '../prisma/queries/enclave-claims'
 import { signerOf } from '../vault/keys'
@@ -85,6 +86,20 @@ test.each([
   const signer = await transport.addOperator()
   expect(await openEndpoint().serve('poll', requestOf(signer, change))).toMatchObject({ problem: { code } })
   expect(await transport.store.operator(signer.address)).toMatchObject({ seenMs: null })
+})
+
+test('a node that is too old gets no task and does not count as seen, until it is upgraded', async () => {
+  const signer = await transport.addOperator()
+  const pollAs = (program: string, timeMs: number) =>
+    openEndpoint().serve('poll', requestOf(signer, { about: { ...about, program } }, timeMs))
+  const nowMs = transport.clock.nowMs()
+  expect(await pollAs('0.5.0', nowMs)).toMatchObject({
+    problem: { code: 'node_protocol_unsupported', detail: expect.stringContaining('0.5.0'), remedy: expect.stringContaining('Upgrade') },
+  })
+  expect(await transport.store.operator(signer.address)).toMatchObject({ seenMs: null, about: { program: '0.5.0' } })
+  expect(await pollAs(OLDEST_NODE_RELEASE, nowMs + 1)).toMatchObject({ ok: true })
+  await pollAs('0.5.0', nowMs)
+  expect(await transport.store.operator(signer.address)).toMatchObject({ about: { program: OLDEST_NODE_RELEASE } })
 })
 
 test.each(['[]', `{"id":"${'a'.repeat(40)}.00000000","result":`, `{"id":"${'a'.repeat(40)}.00000000","fault":{"code":"<b>"}}`])(

@@ -1,6 +1,7 @@
 import { type Hex, recoverPublicKey } from 'viem'
 import * as z from 'zod'
 import type { InstanceRecord, RecoverSigner } from '../../interfaces'
+import { isServedRelease } from '../../protocol/deploy/node-release'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
 import type { Store } from '../prisma/store'
 import { type AdmissionDeps, createAdmission } from './admission'
@@ -27,7 +28,6 @@ import {
 } from './protocol'
 import { parseJson, readBounded } from './read-json'
 import * as refusals from './refusals'
-import { withoutUnsupported } from './unsupported-tasks'
 
 const MAX_BODY_BYTES: Record<NodePath, number> = { poll: MAX_POLL_BYTES, answer: MAX_ANSWER_BYTES }
 /** A larger answer is stored unparsed, and only the engine checks it. */
@@ -58,7 +58,7 @@ export interface NodeEndpoint {
 
 interface EndpointDeps extends AdmissionDeps {
   store: AdmissionDeps['store'] &
-    Pick<Store, 'listen' | 'recordPoll' | 'saveEnclaveClaim' | 'saveCheckpoint' | 'openNodeTasks' | 'answerNodeTask'>
+    Pick<Store, 'listen' | 'recordPoll' | 'recordRefusedPoll' | 'saveEnclaveClaim' | 'saveCheckpoint' | 'openNodeTasks' | 'answerNodeTask'>
   recover: RecoverSigner
   instance(): Promise<InstanceRecord>
 }
@@ -126,6 +126,10 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     if (request.instance === null) return reply([])
     if (request.instance !== instance) throw refusals.otherInstance(request.instance, instance)
     const { enclave, ...about } = request.about
+    if (!isServedRelease(about.program)) {
+      await quota.inTurn(() => store.recordRefusedPoll({ address, about, signedMs: timeMs }))
+      throw refusals.outdatedNode(about.program)
+    }
     const record = { address, publicKey, about, signedMs: timeMs, atMs: clock.nowMs(), maxGapMs: OFFLINE_AFTER_MS }
     // A node with room for tasks declines to wait only in the first poll of a connection.
     const isFirst = !request.wait && request.limit > 0
@@ -149,7 +153,7 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     )
   }
 
-  async function awaitTasks({ address, quota, signal }: Verified, { have, limit, wait, about }: Poll) {
+  async function awaitTasks({ address, quota, signal }: Verified, { have, limit, wait }: Poll) {
     // A node has one poll at a time, so an earlier one is left over from a connection that it has lost.
     openPolls.get(address)?.abort()
     const ended = new AbortController()
@@ -160,10 +164,9 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     const subscription = await notifications.subscribe(address)
     try {
       while (!ended.signal.aborted && !signal.aborted && !isClosed) {
-        const tasks = await quota.inTurn(async () => {
-          const open = await store.openNodeTasks(address, { have, limit, maxBytes: MAX_TASK_BYTES, nowMs: clock.nowMs() })
-          return withoutUnsupported(deps, { address, about }, open)
-        })
+        const tasks = await quota.inTurn(() =>
+          store.openNodeTasks(address, { have, limit, maxBytes: MAX_TASK_BYTES, nowMs: clock.nowMs() }),
+        )
         if (tasks.length > 0 || clock.monotonicMs() >= endMs) return tasks
         await subscription.changed(ended.signal)
       }

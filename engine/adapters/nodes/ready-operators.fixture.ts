@@ -1,13 +1,5 @@
-import type { Hex } from 'viem'
 import { bricks } from '../../../bricks'
-import { FEATURES } from '../../protocol/deploy/features'
-import {
-  CATCH_UP_FEATURE,
-  FAILED_EVENTS_FEATURE,
-  IN_ENCLAVE_FEATURE,
-  PENDING_WRITES_FEATURE,
-  QUEUES_FEATURE,
-} from '../../protocol/deploy/node-features'
+import { IN_ENCLAVE_FEATURE } from '../../protocol/deploy/node-release'
 import { operatorNeeds } from '../../protocol/deploy/operator-needs'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { OWN_RUNTIME } from '../../runtime/own-runtime'
@@ -24,33 +16,14 @@ export async function readyOperators(store: Store, { signed: { act }, bundleText
     const needs = operatorNeeds(content, act.terms, act.owner, catalogueOf(bricks))
     const about = {
       ...OWN_RUNTIME,
-      program: 'test',
       bricks: Object.fromEntries(needs.bricks.map(({ id }) => [id, needs.bricks.filter((one) => one.id === id).map((one) => one.version)])),
       chains: needs.chains,
       secrets: needs.secrets.map((secret) => ({ ...secret, owner: act.owner })),
       owners: [act.owner],
-      features: [
-        QUEUES_FEATURE,
-        PENDING_WRITES_FEATURE,
-        CATCH_UP_FEATURE,
-        FAILED_EVENTS_FEATURE,
-        ...FEATURES.map(({ name }) => name),
-        ...(act.terms.enclave ? [IN_ENCLAVE_FEATURE] : []),
-      ],
+      features: act.terms.enclave ? [IN_ENCLAVE_FEATURE] : [],
     }
     await store.deleteOperator(operator.address)
     await store.saveOperator({ ...operator, source: 'added' }, Date.now())
     await store.recordPoll({ address: operator.address, about, signedMs: 1, atMs: Date.now(), maxGapMs: 0 })
   }
-}
-
-/** Records a poll in which a ready operator’s node lacks a feature, as an earlier release does. The returned function upgrades it again. */
-export async function downgradeNode(store: Store, address: Hex, feature: string): Promise<() => Promise<unknown>> {
-  const about = (await store.operator(address))?.about
-  if (!about?.features) throw new Error(`The node of ${address} has reported no features.`)
-  const reported = about.features
-  const poll = (features: string[]) =>
-    store.recordPoll({ address, about: { ...about, features }, signedMs: Date.now(), atMs: Date.now(), maxGapMs: 0 })
-  await poll(reported.filter((name) => name !== feature))
-  return () => poll(reported)
 }

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import { OLDEST_NODE_RELEASE } from '../../protocol/deploy/node-release'
 import { MAX_CLOCK_OFFSET_MS, NODE_PROTOCOL, OLDEST_NODE_PROTOCOL } from './protocol'
 
 /** A refusal of a node’s request, with its HTTP status and further fields of its problem document. */
@@ -54,7 +55,7 @@ export const otherInstance = (expected: string, actual: string): Refusal =>
     'node_instance_mismatch',
     409,
     `The node serves the installation ${expected}, and this is ${actual}.`,
-    'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
+    'Check --at. The node then connects as a guest, so that owners can recover their deployments.',
   )
 
 export const unsupportedProtocol = (protocol: number): Refusal =>
@@ -63,6 +64,14 @@ export const unsupportedProtocol = (protocol: number): Refusal =>
     409,
     `The node speaks protocol ${protocol}, and the installation speaks ${[...new Set([OLDEST_NODE_PROTOCOL, NODE_PROTOCOL])].join(' and ')}.`,
     protocol > NODE_PROTOCOL ? 'Ask an admin to upgrade the installation, or run the previous version of the node.' : 'Upgrade the node.',
+  )
+
+export const outdatedNode = (program: string): Refusal =>
+  new Refusal(
+    'node_protocol_unsupported',
+    409,
+    `The node runs Phat Bricks ${program}, and the installation serves ${OLDEST_NODE_RELEASE} or later.`,
+    'Upgrade the node to the installation’s version. It then reconnects with the same folder.',
   )
 
 export const malformed = (message: string): Refusal =>

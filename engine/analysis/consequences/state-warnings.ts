@@ -98,7 +98,7 @@ function explain(discarded: DiscardedState, checkSource: string): [change: strin
     case 'changeover':
       return [
         'loses its state in the change to operators',
-        `To keep it, use version 0.5.0 or later on all nodes and for deploying, or else ${checkSource}.`,
+        `To keep it, deploy with the term “carriesState”, as “phat deploy” and the deploy sheet do by default, or else ${checkSource}.`,
       ]
     case 'keys':
       return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${checkSource}.`]

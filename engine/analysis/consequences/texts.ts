@@ -191,7 +191,7 @@ export const consequenceTexts = {
     changeover: (risk: ResetRisk) => ({
       result: `The workflow forgets all earlier runs, so ${resetRisks[risk]}.`,
       cause: 'Changing to operators empties the state, and cannot be undone.',
-      remedy: 'Check that the workflow is safe with an empty state. Keeping it needs version 0.5.0 or later on all nodes.',
+      remedy: 'Check that the workflow is safe with an empty state.',
     }),
     plainChangeover: {
       result: 'Changing to operators cannot be undone.',

@@ -8,7 +8,7 @@ import { intervalsAfter } from '../../workflow/compile/run-times'
 import { awaitedFinality, chainFinalityMs, finalityMs, longest, minedAfterMs, oldestRead, type PaceOf, RUN_MS } from './waits'
 
 /** A workflow as it would be deployed, and the pace of its chains. */
-export interface TimingInput extends Pick<PolicyInput, 'content' | 'terms' | 'nodes'> {
+export interface TimingInput extends Pick<PolicyInput, 'content' | 'terms'> {
   paceOf: PaceOf
   nowMs: number
 }

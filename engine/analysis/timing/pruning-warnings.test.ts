@@ -32,14 +32,14 @@ const reading = (trigger: Trigger, read = {}) =>
   )
 
 /** Returns the warnings as text, on a chain with blocks of 2 s whose final block is `lag` behind. */
-function warn(graph: Graph, { lag = 150, kept = FULL, hasOperators = false, isOld = false } = {}): string {
+function warn(graph: Graph, { lag = 150, kept = FULL, hasOperators = false } = {}): string {
   const { compiled, diagnostics } = compile(graph, catalogue)
   if (!compiled) throw new Error(diagnostics.map(({ message }) => message).join('\n'))
   const { content } = makeBundle(compiled)
   const [id = chain] = content.permissions.chainsRead
   const pace = { ...assumePace(id), name: 'Rollup', blockMs: 2_000, lagMs: { safe: lag * 2_000, finalized: lag * 2_000 } }
   const terms = { targets: { write: [{ chain, contract: 'feed' }] } }
-  const needs = stateNeedsOf({ content, terms, nodes: isOld ? 'queues' : 'current', paceOf: () => pace }, catalogue)
+  const needs = stateNeedsOf({ content, terms, paceOf: () => pace }, catalogue)
   const warnings = pruningWarnings(needs, { id, pace, kept, hasOperators })
   return warnings.map(({ code, message, remedy }) => `${code}: ${message} ${remedy}`.replaceAll('\u00a0', ' ')).join('\n')
 }
@@ -70,10 +70,6 @@ test('the safe downtime is what finality leaves of the kept state', () => {
 test('a node that could not be measured counts as a full node', () => {
   expect(warn(reading(event()), { lag: 0, kept: { ...FULL, kind: 'unknown' } })).toMatch(/^nodes_pruned: .*is not known/)
   expect(warn(reading(interval), { kept: { kind: 'all', blocks: 1e6 }, hasOperators: true })).toContain('each operator')
-})
-
-test('operators’ earlier nodes need the final block’s state for a Deviation', () => {
-  expect(warn(reading(interval, { finality: 'latest' }), { isOld: true })).toContain('ask the operators to upgrade')
 })
 
 test('a Substrate event is itself state, which is kept from the finalized block on', () => {

@@ -6,9 +6,8 @@ import { advisedConfirmationsOn } from '../../../bricks/kit/watch/settings'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
-import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { TimingInput } from './estimate-delays'
-import { awaitedFinality, chainFinalityMs, finalityMs, type PaceOf } from './waits'
+import { awaitedFinality, finalityMs, type PaceOf } from './waits'
 
 /** One reason why a block is old when it is read, and the change that removes that reason. */
 interface Age {
@@ -37,7 +36,6 @@ export function stateNeedsOf(input: StateNeedsInput, catalogue: Catalogue): Stat
   return [
     ...(watch ? needsOfTrigger(watch, input.paceOf) : []),
     ...input.content.plan.steps.flatMap((step) => needsOfStep(step, watch, input, catalogue)),
-    ...needsOfOldNodes(input),
   ]
 }
 
@@ -87,15 +85,4 @@ function needsOfStep(step: BundleStep, watch: ChainWatch | null, { content, pace
       ...(followed && followed.kind !== 'state' && { catchUp: { ms: timeAgeMs, backfillMs: followed.backfillMs } }),
     },
   ]
-}
-
-/** Nodes before 0.4.0 read the feeds that bricks such as Deviation compare with at the final block. */
-function needsOfOldNodes({ content, terms, nodes = 'current', paceOf }: StateNeedsInput): StateNeed[] {
-  if (nodes === 'current') return []
-  const feeds = content.plan.steps.flatMap(({ guards = [] }) => guards.flatMap((node) => ownEntryOf(terms?.targets ?? {}, node) ?? []))
-  return feeds.map(({ chain }) => ({
-    chain,
-    reader: 'An operator’s node before version 0.4.0',
-    ages: [{ ms: lagOn(chain, chainFinalityMs(paceOf(chain))), fix: 'ask the operators to upgrade' }],
-  }))
 }

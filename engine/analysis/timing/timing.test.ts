@@ -118,11 +118,6 @@ test.each([
   expect(timing(graph).text).toContain(expected)
 })
 
-test('says what an upgrade of the nodes would gain, if anything', () => {
-  expect(timing(feed, { nodes: 'queues' }).text).toMatch(/every 14 min: .* nodes is upgraded, it can act about every 30 s\.$/)
-  expect(timing(keeper, { nodes: 'queues' })).toEqual(timing(keeper))
-})
-
 test('gives no figure for a wait that it does not know', () => {
   const paceOf = () => assumePace('eip155:777', { blockTimeMs: 2_000 })
   expect(timing(keeper, { paceOf })).toMatchObject({ reactions: [{ withinMs: 39_000 }], everyMs: null })

@@ -15,9 +15,6 @@ const NOTABLE_MS = 10_000
  */
 export function timingOf(input: TimingInput, catalogue: Catalogue) {
   const delays = estimateDelays(input, catalogue)
-  const upgraded = estimateDelays({ ...input, nodes: 'current' }, catalogue)
-  const upgradeHelps = !Number.isNaN(upgraded.repeatMs) && upgraded.repeatMs !== delays.repeatMs
-  const upgradeNote = ` Once a quorum of its nodes is upgraded, it can act ${formatRate(upgraded.repeatMs)}.`
   const stated = input.content.plan.steps.flatMap(
     ({ brick, version, config }) => findBrick(catalogue, brick, version)?.source?.bounds?.(config, input.nowMs) ?? [],
   )
@@ -25,7 +22,7 @@ export function timingOf(input: TimingInput, catalogue: Catalogue) {
   return {
     reactions: delays.reactions.map(({ chain, ms }) => ({ chain, withinMs: orNull(ms) })),
     everyMs: orNull(delays.repeatMs),
-    lines: [describeReaction(delays, input.paceOf), describeRate(delays, input.paceOf) + (upgradeHelps ? upgradeNote : '')],
+    lines: [describeReaction(delays, input.paceOf), describeRate(delays, input.paceOf)],
     ...(bounds.length > 0 && { bounds }),
     choices: choicesOf(input, delays, catalogue),
   }

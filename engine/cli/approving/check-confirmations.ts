@@ -5,7 +5,7 @@ import type { Plan } from '../deploying/plan-deployment'
 import { confirm } from '../terminal/confirm'
 
 const QUESTION = 'Sign although approvers have not confirmed? Without an answer, this signs in a minute. Type yes or no: '
-/** Releases up to 0.3.0 did not ask, so a script that was started at a terminal must still finish. */
+/** A script that was started at a terminal must finish without an answer. */
 const ANSWER_TIMEOUT_MS = 60_000
 
 /**
@@ -20,7 +20,6 @@ export async function checkConfirmations(
   if (!terms.approvers) return
   const isWarned = warnings.some(({ code }) => code === 'approvers_unconfirmed')
   if (!isRequired && (!isWarned || !canAsk || (await confirm(QUESTION, ANSWER_TIMEOUT_MS)))) return
-  // An older installation gives no warning. It lacks this route too, so the check cannot pass unnoticed there.
   const { approvers } = await client.listApproverKeys({ query: { keys: terms.approvers.keys.join() } })
   const links = approvers.flatMap(({ key, url, isConfirmed }) => (isConfirmed ? [] : `${url} to ${addressOf(ownerKeyOf(key))}`))
   if (isRequired && links.length === 0) return

@@ -27,11 +27,6 @@ interface Question {
   tolerated: number
 }
 
-const PROBLEMS = new Map([
-  ['worker_silent', 'is reported as offline'],
-  ['node_task_invalid', 'is reported as older than 0.4.0'],
-])
-
 const notChecked = (detail: string): NodeCheck => ({ status: 'not_checked', detail })
 
 /** Checks that a quorum of nodes has the version that a proposal applies to. */
@@ -77,12 +72,13 @@ async function askQuorum(ask: AskNodes, { deployment, terms, judge, tolerated }:
   if (!ask) return notChecked('Nodes cannot be asked about a file. Each checks it in “phat node tell”.')
   const challenge = toHex(randomBytes(32))
   const reply = await ask(challenge).catch((error: unknown) => Fault.from(error))
-  if (reply instanceof Fault) return notChecked(`The installation did not relay the nodes’ statements, which needs 0.4.0. ${reply.message}`)
+  if (reply instanceof Fault) return notChecked(`The installation did not relay the nodes’ statements. ${reply.message}`)
   const nodes = nodeStatementsSchema.safeParse(reply).data?.nodes ?? []
   const answers = await Promise.all(
     operators.map(async ({ name, address }) => {
       const { statement, problem } = nodes.find(({ operator }) => operator === address) ?? {}
-      if (!statement) return { verdict: 'neither', note: `${name} ${PROBLEMS.get(problem ?? '') ?? 'gave no statement'}.` }
+      if (!statement)
+        return { verdict: 'neither', note: `${name} ${problem === 'worker_silent' ? 'is reported as offline' : 'gave no statement'}.` }
       const hash = versionStatementDigest(deployment, challenge, statement)
       const signer = await recoverAddress({ hash, signature: statement.signature }).catch(() => undefined)
       if (signer?.toLowerCase() !== address) return { verdict: 'contradicts', note: `The statement of ${name} is forged or replayed.` }

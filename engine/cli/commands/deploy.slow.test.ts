@@ -233,7 +233,7 @@ test('--set fills parameters, and --name gives one file a second deployment', as
   expect(await deploy('--name', 'Six')).toMatchObject({ code: 3, fault: { code: 'deployment_ambiguous' } })
 })
 
-test('naming operators keeps the state, unless a node is too old or the owner empties it', async () => {
+test('naming operators keeps the state, unless the owner empties it', async () => {
   const [{ name, address }] = testOperators('Bea')
   const store = createStore(installation.settings.databaseUrl, { connections: 1 })
   onTestFinished(() => store.close())
@@ -243,15 +243,9 @@ test('naming operators keeps the state, unless a node is too old or the owner em
   const onNode = (...args: string[]) => phat(...deployArgs().slice(0, 4), '--operator', `${name}=${address}`, '--json', ...args)
   const bricks = Object.fromEntries(graph.nodes.map(({ brick, version }) => [brick, [version]]))
   await store.saveOperator({ name, address, source: 'added' }, 1)
-  const connect = (features: string[]) => {
-    const about = { program: 'test', bricks, chains: ['eip155:31337'], secrets: [], owners: [signer.owner], features }
-    return store.recordPoll({ address, about, signedMs: features.length, atMs: Date.now(), maxGapMs: 0, isFirst: true })
-  }
+  const about = { program: '1.0.0', bricks, chains: ['eip155:31337'], secrets: [], owners: [signer.owner] }
+  await store.recordPoll({ address, about, signedMs: 1, atMs: Date.now(), maxGapMs: 0, isFirst: true })
 
-  await connect(['queues'])
-  expect(await onNode()).toMatchObject({ code: 3, fault: { code: 'state_discarded', remedy: expect.stringContaining('0.5.0') } })
-  expect(await onNode('--discard-state', '--dry-run')).toMatchObject({ code: 0, text: expect.not.stringContaining('taken over') })
-  await connect(['queues', 'carried-state'])
   expect(await onNode('--state-from', 'empty', '--dry-run')).toMatchObject({ code: 0, text: expect.not.stringContaining('taken over') })
   expect(await onNode()).toMatchObject({ code: 0, action: 'upgrade', text: expect.stringContaining('taken over') })
   expect(await newestAct()).toHaveProperty('terms.carriesState', true)

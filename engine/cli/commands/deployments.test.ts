@@ -65,7 +65,7 @@ test('a retry prints the stored values before it signs them, each on one line', 
   expect(output.split('\n').slice(1)).toEqual(['  Id "a\\nb": Send 5 TEST to 0x05', 'Started the run 0x04.'])
 })
 
-test('the retry of a polled list signs a manual run, which nodes of earlier releases accept', async () => {
+test('the retry of a polled list signs a manual run', async () => {
   const previewRetry = { readsAgain: true, calls: [] }
   const { sentTo } = await run(['retry', '--item', '7/0'], { canRetry: true, readsAgain: true, slot: 0 }, { previewRetry })
   expect(sentTo('runDeployment')).toMatchObject([{ signed: { act: { action: 'run' } } }])

@@ -87,12 +87,11 @@ const list: Subcommand = async ({ allOperators }) => {
   return { json: { operators }, text: lines.join('\n') || 'There are no operators. Add one with “phat operators add NAME ADDRESS”.' }
 }
 
-function describePresence({ isOnline, seenMs, about, isBehind, canRecover, bannedMs }: OperatorView): string {
+function describePresence({ isOnline, seenMs, about, isBehind, bannedMs }: OperatorView): string {
   if (bannedMs) return 'banned'
   if (seenMs === null) return 'never connected'
   const minutes = Math.max(1, Math.round((Date.now() - seenMs) / 60_000))
-  const marks = [...(isBehind ? ['older than this installation'] : []), ...(canRecover === false ? ['cannot recover deployments'] : [])]
-  const version = `version ${about?.program}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
+  const version = `version ${about?.program}${isBehind ? ' (older than this installation)' : ''}`
   const runtime = about?.runtime ? `, Node.js ${about.runtime.node}, tzdata ${about.runtime.tzdata}` : ''
   return `${isOnline ? 'online' : `last seen ${formatDuration(minutes * 60_000)} ago`}, ${version}${runtime}`
 }

@@ -74,7 +74,6 @@ function checkOperators(operators: RecoveryList['operators']): void {
       remedy:
         'An admin adds each operator with “phat operators add”, and the operator starts the node with --at and this installation’s URL.',
     })
-  // An installation before 0.3.0 sends no remedies.
   const remedy = missing.map(({ name, problem, remedy }) => `${name}: ${remedy ?? problem}`).join(' ')
   throw new Fault('operators_not_ready', 'No operator’s node returned a list of deployments.', { remedy })
 }

@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { serveReplies } from '../remote.fixture'
-import { runChecklist, warnOfPlainChannel } from './checklist'
+import { warnOfPlainChannel } from './checklist'
 import { readConsumerOption } from './read-consumer'
 
 test.each<[Parameters<typeof warnOfPlainChannel>[0], number]>([
@@ -26,11 +25,3 @@ test.each(['bank', 'own,max-age=soon', 'own,max-age=1h or 2h', 'own,decimals=', 
   '--consumer %s is refused',
   (text) => expect(() => readConsumerOption(text)).toThrow(/^--consumer/),
 )
-
-test('an item that a server of 0.5.0 calls done but unchecked counts as open', async () => {
-  const items = [{ id: 'sources', state: 'done', isUnchecked: true, summary: 'It is not known yet.', findings: [], waiver: null }]
-  serveReplies({ getChecklist: { items } })
-  const printed = vi.spyOn(console, 'log').mockImplementation(() => {})
-  expect(await runChecklist(`0x${'1'.repeat(64)}`, { json: false })).toBe(1)
-  expect(printed.mock.calls.join('\n')).toMatch(/^open +sources .*\n1 open/s)
-})

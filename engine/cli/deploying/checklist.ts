@@ -73,9 +73,7 @@ export async function runChecklist(idOrFile: string | undefined, values: Values)
   for (const item of unwaive) await client.deleteChecklistWaiver({ params: { id, item } })
   for (const { id: item, state, findings } of waive.length > 0 ? (await read()).items : [])
     if (waive.includes(item) && state !== 'done') await client.waiveChecklistItem({ params: { id, item }, body: { reason, findings } })
-  const { items: sent, consumer, consumerNotes = [] } = await read()
-  // A server of 0.5.0 calls an item done before it has checked it.
-  const items = sent.map((item) => (item.isUnchecked ? { ...item, state: 'open' as const } : item))
+  const { items, consumer, consumerNotes = [] } = await read()
   const open = items.filter(({ state }) => state === 'open').length
   if (values.json) console.log(JSON.stringify({ ok: open === 0, id, items }))
   else if (items.length === 0)

@@ -19,8 +19,7 @@ export async function findNewPayments(client: Client, was: BundleContent, now: B
     return (await client.findNewPayments({ body }, { timeoutMs: TIMEOUT_MS })).lists
   } catch (error) {
     if (!(error instanceof ApiError)) throw error
-    const isOlder = error.status === 404 || error.status === 405
-    const problem = isOlder ? 'The installation’s version cannot list them.' : error.message
+    const problem = error.message
     return refiltered.map(({ now: { node, jobName } }) => ({ node, jobName, problem, count: 0, total: '', rows: [] }))
   }
 }

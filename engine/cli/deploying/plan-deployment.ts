@@ -55,7 +55,7 @@ export interface Plan {
   warnings: Warning[]
   /** The rows that changed filters newly pay. */
   newPayments?: NewPayments[]
-  /** Absent if nothing changes, and on installations before 0.4.0. */
+  /** Absent if nothing changes. */
   timing?: ReplyOf<'quote'>['timing']
   /** Advice about terms that cannot be changed later. */
   hints?: string[]
@@ -144,7 +144,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   const needsApprovals = running?.terms.approvers !== undefined
   const hints = running ? [] : suggestGroups(quote.costs, choices)
   const was = running && { content: running.bundle.content, terms: running.terms }
-  // The quote lacks the consequences of `stateFrom`, and most others if the installation is older than 0.5.0.
+  // The quote lacks the consequences of `stateFrom`.
   const warnings = withConsequences(
     quote.warnings.filter((warning) => !isChosen(warning, choices)),
     { was, now: { content: bundle.content, terms }, feeds: quote.change?.feeds ?? [] },

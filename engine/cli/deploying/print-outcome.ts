@@ -135,9 +135,9 @@ export function printOutcome(outcome: Outcome, json: boolean): void {
     lines.push(summary.url, ...summary.targets.map(formatTarget))
   }
   console.log(lines.map(oneLine).join('\n'))
-  // Nodes confirm a new version a moment after the reply, so only a known problem is printed then, unless a warning has named it.
-  const isUnwarned = deployment?.recovery?.state === 'unrecoverable' && !plan.warnings.some(({ code }) => code === 'node_cannot_recover')
-  if (deployment && (action === 'none' || (isUnwarned && !isDryRun))) printRecoverability([deployment])
+  // Nodes confirm a new version a moment after the reply, so only a known problem is printed then.
+  const isUnrecoverable = deployment?.recovery?.state === 'unrecoverable'
+  if (deployment && (action === 'none' || (isUnrecoverable && !isDryRun))) printRecoverability([deployment])
 }
 
 /** A target as one line. */

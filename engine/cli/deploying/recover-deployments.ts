@@ -26,16 +26,6 @@ export type RecoveryResult = { id: string; name: string | null } & (
 /** The installation waits for nodes, which takes longer than other requests. */
 const WAIT_FOR_NODES = { timeoutMs: 120_000 }
 
-/** The release 0.2.0 without recovery does not have the route. */
-function explainOldInstallation(error: unknown): never {
-  if (!(error instanceof ApiError) || error.status !== 404) throw error
-  throw new Fault(error.code, 'The installation runs a version of Phat Bricks that cannot recover deployments.', {
-    remedy:
-      'Upgrade it. If it was rolled back and nodes refuse a deployment’s runs, “phat deploy FILE --state-from stored” restarts it, but repeats its work since the backup.',
-    cause: error,
-  })
-}
-
 /** Returns the steps of a recovery of one owner’s deployments. @throws {Fault} `engine_down`. */
 export async function openRecovery(client: Client, signer: Signer) {
   const { owner, address } = signer
@@ -52,7 +42,7 @@ export async function openRecovery(client: Client, signer: Signer) {
   const list = (): Promise<RecoveryList> =>
     withRetries(async () =>
       client.findRecoverableDeployments({ body: signRequest((await nextAction(client, owner)).expiryMs) }, WAIT_FOR_NODES),
-    ).catch(explainOldInstallation)
+    )
 
   /** Transfers a deployment, or returns the proposal that still waits for its approvers. */
   async function transfer(offer: Recoverable): Promise<Proposal | undefined> {

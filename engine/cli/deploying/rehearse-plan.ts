@@ -25,10 +25,8 @@ export async function rehearsePlan(client: Client, graph: Graph, { act }: Plan):
     return { ok: false, code: 'reply_unexpected', message: 'The installation’s reply is not a rehearsal.', remedy: USE_SAME_VERSION }
   } catch (error) {
     if (!(error instanceof ApiError)) throw error
-    const { code, message, remedy, status } = error
-    const isOlder = (status === 404 || status === 405) && code !== 'deployment_unknown'
-    if (!isOlder) return { ok: false, code, message, remedy }
-    return { ok: false, code, message: 'The installation does not support rehearsals.', remedy: USE_SAME_VERSION }
+    const { code, message, remedy } = error
+    return { ok: false, code, message, remedy }
   }
 }
 

@@ -1,4 +1,4 @@
-import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
+import type { Client, ReplyOf } from '../../sdk/client'
 import { oneLine } from '../terminal/safe-console'
 
 /** Returns the lines that say what a retry does. An id is quoted, so that it cannot pass for another line or amount. */
@@ -16,12 +16,6 @@ export function retryLines({
 
 /** Prints what the retry of a report does. It uses standard error and asks nothing, so that scripts are not affected. */
 export async function printRetryPreview(client: Client, id: string, item: { runId: string; slot: number }): Promise<void> {
-  try {
-    const preview = await client.previewRetry({ params: { id }, query: { runId: item.runId, slot: item.slot } })
-    for (const line of retryLines(preview)) console.error(line)
-  } catch (error) {
-    // An installation of an earlier release lacks the operation.
-    if (!(error instanceof ApiError) || error.status !== 404) throw error
-    console.error('Warning: this installation cannot show the stored values that are signed again. See them on the run’s page.')
-  }
+  const preview = await client.previewRetry({ params: { id }, query: { runId: item.runId, slot: item.slot } })
+  for (const line of retryLines(preview)) console.error(line)
 }

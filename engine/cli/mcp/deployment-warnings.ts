@@ -38,11 +38,7 @@ export async function deploymentWarnings(
     }
     const input = { graph, bundle, owner: PLACEHOLDER_OWNER, choices, running, chains }
     const { bundleId: _, stakePha: _stake, ...terms } = buildTerms({ ...input, callGas: await loadCallGas(input) })
-    const quoted = await client.quote({ body: { graph, ...terms, ...(deployment && { deployment }) } })
-    const was = version && { content: version.bundle.content, terms: version.terms }
-    const signing = { was, now: { content: bundle.content, terms }, feeds: quoted.change?.feeds ?? [] }
-    // The quote lacks most consequences if the installation is older than 0.5.0.
-    const warnings = (await import('../../analysis/consequences')).withConsequences(quoted.warnings, signing, chains)
+    const { warnings } = await client.quote({ body: { graph, ...terms, ...(deployment && { deployment }) } })
     if (!running?.approvers) return warnings
     const message = `The deployment ${deployment} has approvers, so the owner’s signature only proposes a new version.`
     const remedy = `Nothing changes until ${running.approvers.threshold} of them have signed at the proposal’s link, or with “phat approve”.`

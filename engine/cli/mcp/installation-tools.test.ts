@@ -6,7 +6,6 @@ const finding = { cause: 'engine_down', card: 'engine' }
 test.each([
   ['its findings', async () => ({ id: '0x01', findings: [finding] }), { findings: [expect.objectContaining({ cause: finding.cause })] }],
   ['that nothing is wrong', async () => ({ findings: [] }), { findings: [] }],
-  ['nothing if the server is too old to know', async () => ({}), {}],
   ['why it could not be read', () => Promise.reject(new Error('Not found')), { findingsError: 'Not found' }],
 ])('for a deployment without a failed run, explain_run reports %s', async (_, getDeployment, expected) => {
   const tools = new Map()

@@ -99,11 +99,11 @@ export function registerInstallationTools(server: McpServer, installation: Insta
   )
 }
 
-/** An unknown deployment, or a server before 0.5.0, gives no list, because an empty one would mean that nothing is wrong. */
+/** An unknown deployment gives no list, because an empty one would mean that nothing is wrong. */
 async function currentFindings(client: Installation['client'], url: string, id: string) {
   try {
     const deployment = await client.getDeployment({ params: { id } })
-    return { findings: deployment.findings && cardsOf(deployment, url) }
+    return { findings: cardsOf(deployment, url) }
   } catch (error) {
     return { findingsError: error instanceof Error ? error.message : String(error) }
   }

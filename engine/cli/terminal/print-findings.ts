@@ -23,7 +23,7 @@ export const cardsOf = ({ id, findings = [] }: Summary, url: string) =>
       url: `${url}/deployments/${id}#${card}`,
     }))
 
-/** Returns a deployment’s cards as lines of text. A summary, or a reply of a server before 0.5.0, gives one line for each problem. */
+/** Returns a deployment’s cards as lines of text. A summary gives one line for each problem. */
 export function describeFindings(deployment: Summary, url: string): string[] {
   const { name, health, findings } = deployment
   if (!findings) return problemsOf(health).map(({ message, cause }) => oneLine(`“${name}”: ${message} (${cause})`))

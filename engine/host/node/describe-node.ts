@@ -2,16 +2,7 @@ import type { ChainFamily } from '../../../bricks/kit/chains/chain-id'
 import { MAX_HOST_LENGTH, MAX_REPORTED_HOSTS } from '../../adapters/nodes/protocol'
 import type { NodeAbout } from '../../interfaces'
 import { FEATURES } from '../../protocol/deploy/features'
-import {
-  BLOCK_TIME_FEATURE,
-  CALL_ONLY_CHAINS_FEATURE,
-  CATCH_UP_FEATURE,
-  FAILED_EVENTS_FEATURE,
-  IN_ENCLAVE_FEATURE,
-  PENDING_WRITES_FEATURE,
-  QUEUES_FEATURE,
-  STATE_COPIES_FEATURE,
-} from '../../protocol/deploy/node-features'
+import { IN_ENCLAVE_FEATURE } from '../../protocol/deploy/node-release'
 import { OWN_RUNTIME } from '../../runtime/own-runtime'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { Policy } from './policy'
@@ -19,6 +10,9 @@ import type { NodeSecret } from './secrets'
 
 /** The protocol’s limit for the lists of owners and secrets. */
 const MAX_ENTRIES = 1_000
+
+/** An installation that was rolled back below its nodes chooses its delivery policy by these names, and must choose the node’s. */
+const PROTOCOL_FEATURES = ['call-only-chains', 'state-copies', 'queues', 'pending-writes', 'block-time', 'catch-up', 'failed-events']
 
 /** What a node tells only an installation that it knows. */
 interface Offer {
@@ -42,16 +36,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
     bricks,
     chains,
     families,
-    features: [
-      CALL_ONLY_CHAINS_FEATURE,
-      STATE_COPIES_FEATURE,
-      QUEUES_FEATURE,
-      PENDING_WRITES_FEATURE,
-      BLOCK_TIME_FEATURE,
-      CATCH_UP_FEATURE,
-      FAILED_EVENTS_FEATURE,
-      ...FEATURES.map(({ name }) => name),
-    ],
+    features: [...PROTOCOL_FEATURES, ...FEATURES.map(({ name }) => name)],
   }
   if (!offer) return { ...basics, secrets: [], owners: [] }
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy

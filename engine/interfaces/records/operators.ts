@@ -6,7 +6,7 @@ import type { EnclaveClaim } from '../../protocol/enclave/claim'
 export interface NodeAbout {
   /** The version of Phat Bricks. */
   program: string
-  /** The versions of Node.js and of the time zone data. Releases before 0.4.0 report neither, and follow their host’s rules. */
+  /** The versions of Node.js and of the time zone data. */
   runtime?: { node: string; tzdata: string }
   /** Brick id → the versions that the node has. */
   bricks: Record<string, number[]>
@@ -17,13 +17,13 @@ export interface NodeAbout {
   secrets: { owner: Hex; name: string; hosts: string[] }[]
   /** The owners that its policy admits. */
   owners: Hex[] | 'any'
-  /** The chain families that its version supports. A node that leaves this out supports only EVM chains. */
+  /** The chain families that its version supports. */
   families?: string[]
-  /** What its version can do that earlier ones could not, such as `call-only-chains`. */
+  /** What it can do, such as `in-enclave`. */
   features?: string[]
   /** The Substrate pallets and calls that its policy refuses. */
   refusedCalls?: string[]
-  /** Its policy’s daily request limits, for each owner and for all together. Older nodes report neither these nor the hosts. */
+  /** Its policy’s daily request limits, for each owner and for all together. */
   requestsPerDay?: number
   totalRequestsPerDay?: number
   /** The private `host:port` addresses that its workflows may reach. */

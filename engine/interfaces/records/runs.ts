@@ -69,11 +69,11 @@ export interface Prepared {
   stateVersion: number
   /** What is added to a signed state version to get its row in the database. Signed versions start again when the state is reset. */
   stateOffset?: number
-  /** Set for a queued run whose members support it. */
+  /** Set for a queued run. */
   queue?: QueuedStart
   /** The owner’s releases of held values that were in force when the run started. */
   releases?: SignedRelease[]
-  /** The reports that are on their way to the feeds which bricks compare with. Set, even if empty, whenever the members support it. */
+  /** The reports that are on their way to the feeds which bricks compare with. Every new run has the list, even if it is empty. */
   pendingWrites?: PendingWrite[]
   /** What the installation and the nodes ran on. It is stored as text, so that the run’s evidence never changes. */
   runtimes?: string

@@ -21,7 +21,6 @@ export function planTraitsOf({ plan }: PlannedWrites, catalogue: Catalogue, isFe
   return {
     state: stateKindOf(plan.steps, catalogue),
     hasQueuedTrigger: Boolean(trigger?.delivery ?? trigger?.watch),
-    readsFeeds: steps.some(({ guards }) => guards?.length),
     chainsRead: chainsOf(reads),
     chainsReadAtHead: chainsOf(reads.filter((step) => !isReadAtTrigger(step, plan.steps, catalogue))),
     trackers,

@@ -7,71 +7,66 @@ import { catalogue, policyOf, workflowOf } from './workflows.fixture'
 
 const reasonsOf = ({ writes }) => writes.map(({ reason }) => reason).join(' ')
 
-// Each row has a workflow, and the rule of each of its writes: with current nodes, and with those of 0.3.0 if that differs.
+// Each row has a workflow, and the rule of each of its writes.
 test.each([
   ['interval feed, call', 'independent independent'],
-  ['interval deviation feed', 'feed', 'old_nodes'],
-  ['interval jump-limit deviation feed@AB', 'feed feed', 'old_nodes old_nodes'],
-  ['interval twap deviation feed', 'feed', 'old_nodes'],
-  ['interval ewma feed', 'feed', 'old_nodes'],
-  ['interval jump-limit condition feed', 'feed', 'old_nodes'],
-  ['interval ewma feed, condition stop', 'feed', 'old_nodes'],
-  ['interval dedupe deviation feed@AB', 'filtered_feed filtered_feed', 'old_nodes old_nodes'],
-  ['interval deviation round feed', 'filtered_feed', 'old_nodes'],
-  ['interval counter call@S, feed', 'mined_call feed', 'old_nodes old_nodes'],
-  ['webhook jump-limit feed, call', 'queued queued', 'old_nodes old_nodes'],
-  ['interval deviation-up feed', 'filtered_feed', 'old_nodes'],
-  ['interval counter feed', 'filtered_feed', 'old_nodes'],
-  ['interval feed, previous condition stop', 'filtered_feed', 'old_nodes'],
-  ['interval dedupe feed, feed@B', 'feed feed', 'old_nodes old_nodes'],
-  ['interval deviation feed@S', 'substrate_feed', 'old_nodes'],
-  ['interval deviation feed@AS', 'feed feed', 'old_nodes old_nodes'],
+  ['interval deviation feed', 'feed'],
+  ['interval jump-limit deviation feed@AB', 'feed feed'],
+  ['interval twap deviation feed', 'feed'],
+  ['interval ewma feed', 'feed'],
+  ['interval jump-limit condition feed', 'feed'],
+  ['interval ewma feed, condition stop', 'feed'],
+  ['interval dedupe deviation feed@AB', 'filtered_feed filtered_feed'],
+  ['interval deviation round feed', 'filtered_feed'],
+  ['interval counter call@S, feed', 'mined_call feed'],
+  ['webhook jump-limit feed, call', 'queued queued'],
+  ['interval deviation-up feed', 'filtered_feed'],
+  ['interval counter feed', 'filtered_feed'],
+  ['interval feed, previous condition stop', 'filtered_feed'],
+  ['interval dedupe feed, feed@B', 'feed feed'],
+  ['interval deviation feed@S', 'substrate_feed'],
+  ['interval deviation feed@AS', 'feed feed'],
   ['interval once feed', 'only_once'],
   ['interval once-1 call, call', 'only_once stateful_call'],
   ['interval once call', 'only_once'],
-  ['interval once call, call', 'recorded_call recorded_call', 'old_nodes old_nodes'],
-  ['interval once call, notify', 'recorded_call', 'old_nodes'],
-  ['interval each-time call', 'recorded_call', 'old_nodes'],
+  ['interval once call, call', 'recorded_call recorded_call'],
+  ['interval once call, notify', 'recorded_call'],
+  ['interval each-time call', 'recorded_call'],
   ['interval read-latest each-time call', 'reads_called_chain'],
-  ['interval once feed, deviation feed', 'mined_call feed', 'old_nodes old_nodes'],
-  ['interval deviation call', 'mined_call', 'old_nodes'],
-  ['interval counter call, feed', 'call_with_feed feed', 'old_nodes old_nodes'],
+  ['interval once feed, deviation feed', 'mined_call feed'],
+  ['interval deviation call', 'mined_call'],
+  ['interval counter call, feed', 'call_with_feed feed'],
   ['interval counter call', 'stateful_call'],
-  ['interval perform-once call, feed', 'perform_once feed', 'perform_once old_nodes'],
+  ['interval perform-once call, feed', 'perform_once feed'],
   ['interval perform-once feed', 'perform_once'],
   ['interval read-at-trigger deviation call', 'reads_called_chain'],
-  ['interval read-latest counter call@B, feed', 'call_with_feed feed', 'old_nodes old_nodes'],
+  ['interval read-latest counter call@B, feed', 'call_with_feed feed'],
   ['webhook deviation feed', 'queued'],
-  ['webhook feed@AB', 'feed feed', 'queued queued'],
-  ['webhook jump-limit feed', 'queued', 'old_nodes'],
-  ['webhook jump-limit call', 'mined_call', 'old_nodes'],
+  ['webhook feed@AB', 'feed feed'],
+  ['webhook jump-limit feed', 'queued'],
+  ['webhook jump-limit call', 'mined_call'],
   ['webhook once feed', 'only_once'],
   ['webhook dedupe call@AS', 'queued substrate_call'],
-  ['webhook perform-once call, feed', 'perform_once queued', 'perform_once old_nodes'],
+  ['webhook perform-once call, feed', 'perform_once queued'],
   ['webhook read-latest call', 'queued'],
-  ['webhook read-latest dedupe call, feed', 'reads_called_chain queued', 'reads_called_chain old_nodes'],
+  ['webhook read-latest dedupe call, feed', 'reads_called_chain queued'],
   ['chain-event read-at-trigger dedupe call', 'queued'],
-])('%s: %s', (text, current, older = current) => {
-  expect([reasonsOf(policyOf(text)), reasonsOf(policyOf(text, 'queues'))]).toEqual([current, older])
-})
-
-test('nodes without queues know what a feed holds only from a final block', () => {
-  const reasons = ['deviation feed', 'deviation call', 'feed'].map((text) => reasonsOf(policyOf(`webhook ${text}`, 'earlier')))
-  expect(reasons).toEqual(['nodes_without_queues', 'queued', 'queued'])
+])('%s: %s', (text, reasons) => {
+  expect(reasonsOf(policyOf(text))).toBe(reasons)
 })
 
 test.each([
-  ['interval feed', 'current', 'none', 'none', false],
-  ['webhook notify', 'current', 'concurrent', 'none', false],
-  ['webhook feed', 'current', 'ordered', 'none', false],
-  ['webhook dedupe notify', 'queues', 'ordered', 'history', false],
-  ['interval jump-limit deviation feed', 'current', 'none', 'last_write', false],
-  ['interval counter notify', 'queues', 'none', 'history', true],
-  ['interval deviation counter call', 'current', 'none', 'history', true],
-  ['interval read-latest counter call, feed', 'current', 'none', 'history', true],
-  ['interval counter perform-once notify', 'current', 'none', 'guard', true],
-])('%s on %s nodes has the queue %s and the state %s', (text, nodes, queue, state, awaitsRecordedCalls) => {
-  expect(policyOf(text, nodes)).toMatchObject({ queue, state, awaitsRecordedCalls })
+  ['interval feed', 'none', 'none', false],
+  ['webhook notify', 'concurrent', 'none', false],
+  ['webhook feed', 'ordered', 'none', false],
+  ['webhook dedupe notify', 'ordered', 'history', false],
+  ['interval jump-limit deviation feed', 'none', 'last_write', false],
+  ['interval counter notify', 'none', 'history', false],
+  ['interval deviation counter call', 'none', 'history', true],
+  ['interval read-latest counter call, feed', 'none', 'history', true],
+  ['interval counter perform-once notify', 'none', 'guard', true],
+])('%s has the queue %s and the state %s', (text, queue, state, awaitsRecordedCalls) => {
+  expect(policyOf(text)).toMatchObject({ queue, state, awaitsRecordedCalls })
 })
 
 test.each([
@@ -97,8 +92,12 @@ test.each(['once feed', 'perform-once call'])('a message behind Only once does n
   expect(policyOf(`interval ${branch}, once notify`).writes).toMatchObject([{ stateStoredAt: 'final' }])
 })
 
-test('older nodes count every feed beside Only once as a call', () => {
-  expect(policyOf('interval once feed, feed', 'queues').writes.map(({ isAtMostOnce }) => isAtMostOnce)).toEqual([true, true])
+test.each([
+  ['webhook dedupe call', true],
+  ['webhook jump-limit call', false],
+  ['interval dedupe call', false],
+])('%s has an outbox: %s', (text, hasOutbox) => {
+  expect(policyOf(text).hasOutbox).toBe(hasOutbox)
 })
 
 test('the terms decide whether a write goes to a feed, and a Deviation cannot compare with another contract', () => {

@@ -2,7 +2,6 @@ import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { DeploymentTerms } from '../deploy/act'
-import type { NodeSupport } from '../deploy/node-features'
 import { type FeedOrder, feedOrderOf } from './feed-order'
 import type { PlannedWrites } from './plan-traits'
 import { type PlanTraits, planTraitsOf } from './plan-traits'
@@ -14,7 +13,6 @@ export interface PolicyInput {
   content: PlannedWrites
   /** Without terms, the policy has no `writes`. */
   terms?: Pick<DeploymentTerms, 'targets'>
-  nodes?: NodeSupport
   /** Overrides the trigger for one run. A call that is signed again is always queued. */
   isQueued?: boolean | undefined
 }
@@ -47,17 +45,19 @@ export interface DeliveryPolicy {
   state: StateKind
   /** Whether a run also waits for a call that its starting state already records. */
   awaitsRecordedCalls: boolean
+  /** Whether every call counts as made once it is signed, because runs are queued and no brick needs a call’s result. */
+  hasOutbox: boolean
   feedOrder: FeedOrder | null
   writes: readonly WritePolicy[]
 }
 
-type Workflow = PlanTraits & { isQueued: boolean; nodes: NodeSupport; hasFeedWrite: boolean; writes: readonly Write[] }
+type Workflow = PlanTraits & { isQueued: boolean; hasFeedWrite: boolean; writes: readonly Write[] }
 
 /**
  * Returns a workflow’s delivery policy. The coordinator, members, health and the deploy sheet all follow it.
  * @example deliveryPolicyOf({ content, terms }, catalogue).writes[0]?.nextRunAfter // 'signed'
  */
-export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }: PolicyInput, catalogue: Catalogue): DeliveryPolicy {
+export function deliveryPolicyOf({ content, terms, ...input }: PolicyInput, catalogue: Catalogue): DeliveryPolicy {
   const targets = content.settlements.flatMap(({ node, slot }) =>
     (ownEntryOf(terms?.targets ?? {}, node) ?? []).map(({ chain, contract, feed }, index) => ({
       node,
@@ -68,11 +68,9 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
   )
   const traits = planTraitsOf(content, catalogue, (id) => targets.every(({ node, isFeed }) => isFeed || node !== id))
   const { state, trackers } = traits
-  // Older nodes count every feed of a workflow with Only once as a call.
-  const isOnce = (node: string) => trackers.some(({ writesOnce, outputs }) => writesOnce && (nodes !== 'current' || outputs.includes(node)))
+  const isOnce = (node: string) => trackers.some(({ writesOnce, outputs }) => writesOnce && outputs.includes(node))
   const workflow: Workflow = {
     ...traits,
-    nodes,
     isQueued: input.isQueued ?? traits.hasQueuedTrigger,
     hasFeedWrite: content.settlements.some(({ feed }) => feed),
     writes: targets.map((target) => ({ ...target, isAtMostOnce: !target.isFeed || isOnce(target.node) })),
@@ -99,26 +97,20 @@ export function deliveryPolicyOf({ content, terms, nodes = 'current', ...input }
       isRepeatedIfLost: write.isFeed && !traits.counted.has(write.node),
     }
   })
-  const isOrdered = state !== 'none' || content.settlements.length > 0
+  const queueKind = state !== 'none' || content.settlements.length > 0 ? 'ordered' : 'concurrent'
   return {
-    queue: workflow.isQueued ? (isOrdered ? 'ordered' : 'concurrent') : 'none',
+    queue: workflow.isQueued ? queueKind : 'none',
     state,
-    awaitsRecordedCalls:
-      state === 'guard' ||
-      (nodes !== 'current' && !hasOutbox(workflow)) ||
-      writes.some(({ reason }) => DELIVERY_RULES[reason].stateStoredAt === 'final'),
+    awaitsRecordedCalls: state === 'guard' || writes.some(({ reason }) => DELIVERY_RULES[reason].stateStoredAt === 'final'),
+    hasOutbox: hasOutbox(workflow),
     feedOrder: feedOrderOf(content, catalogue),
     writes,
   }
 }
 
 function reasonOf(write: Write, workflow: Workflow): DeliveryReason {
-  const { state, isQueued, nodes, readsFeeds } = workflow
-  if (state === 'none' && !isQueued) return 'independent'
-  const reason = write.isAtMostOnce ? reasonOfCall(write, workflow) : reasonOfFeed(write, workflow)
-  if (nodes === 'current' || DELIVERY_RULES[reason].nextRunAfter === 'final') return reason
-  if (!hasOutbox(workflow)) return 'old_nodes'
-  return nodes === 'earlier' && readsFeeds ? 'nodes_without_queues' : 'queued'
+  if (workflow.state === 'none' && !workflow.isQueued) return 'independent'
+  return write.isAtMostOnce ? reasonOfCall(write, workflow) : reasonOfFeed(write, workflow)
 }
 
 function reasonOfFeed({ node, chain }: Write, { state, isQueued, counted, writes }: Workflow): DeliveryReason {

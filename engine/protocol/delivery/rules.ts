@@ -23,8 +23,6 @@ export const DELIVERY_RULES = {
   perform_once: { nextRunAfter: 'final', stateStoredAt: 'final' },
   reads_called_chain: { nextRunAfter: 'final', stateStoredAt: 'final' },
   stateful_call: { nextRunAfter: 'final', stateStoredAt: 'final' },
-  old_nodes: { nextRunAfter: 'final', stateStoredAt: 'final' },
-  nodes_without_queues: { nextRunAfter: 'final', stateStoredAt: 'signed' },
 } as const satisfies Record<string, DeliveryRule>
 
 export type DeliveryReason = keyof typeof DELIVERY_RULES

@@ -2,7 +2,6 @@ import { bricks } from '../../../bricks'
 import type { BundleContent, BundleStep } from '../../workflow/bundle/bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from '../deploy/act'
-import type { NodeSupport } from '../deploy/node-features'
 import { deliveryPolicyOf } from './policy'
 
 export const catalogue = catalogueOf(bricks)
@@ -56,4 +55,4 @@ export function workflowOf(text: string) {
 }
 
 /** Returns the policy of the workflow that `workflowOf` builds. */
-export const policyOf = (text: string, nodes: NodeSupport = 'current') => deliveryPolicyOf({ ...workflowOf(text), nodes }, catalogue)
+export const policyOf = (text: string) => deliveryPolicyOf(workflowOf(text), catalogue)

@@ -35,21 +35,21 @@ export interface Feature {
 }
 
 /** An owner’s or approver’s signature of a text’s hash. */
-export const LEDGER_SIGNATURES: Feature = {
+const LEDGER_SIGNATURES: Feature = {
   name: 'ledger-signatures',
   title: 'Ledger’s signatures',
   inRun: ({ hasLedgerSignature = false }) => hasLedgerSignature,
 }
 
 /** An owner’s signature from `personal_sign` (EIP-191). */
-export const PERSONAL_SIGNATURES: Feature = {
+const PERSONAL_SIGNATURES: Feature = {
   name: 'personal-signatures',
   title: 'owners with an Ethereum wallet',
   inRun: ({ hasPersonalSignature = false }) => hasPersonalSignature,
 }
 
 /** This feature also covers agree bricks whose value is optional. */
-export const FEED_GROUPS: Feature = {
+const FEED_GROUPS: Feature = {
   name: 'feed-groups',
   title: 'feed groups and “Skip if not agreed”',
   inTerms: ({ chains = {} }) => Object.values(chains).some(({ group }) => group),
@@ -57,7 +57,7 @@ export const FEED_GROUPS: Feature = {
 }
 
 /** The owner’s `retry` act for a chain event. */
-export const EVENT_RETRIES: Feature = {
+const EVENT_RETRIES: Feature = {
   name: 'event-retries',
   title: 'retried chain events',
   inRun: ({ isEventRetry = false }) => isEventRetry,
@@ -78,23 +78,23 @@ export const REREADINGS: Feature = {
 }
 
 /** The owner’s `retry` act with the declaration `unpaid`. */
-export const UNPAID_CALLS: Feature = {
+const UNPAID_CALLS: Feature = {
   name: 'unpaid-calls',
   title: 'calls that are declared unpaid',
   inRun: ({ declaresUnpaid = false }) => declaresUnpaid,
 }
 
 /** The owner’s `release` act. */
-export const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
+const RELEASES: Feature = { name: 'releases', title: 'releases of held values', inRun: ({ releases }) => releases !== undefined }
 
 /** Operators take over the state of simulated workers. */
-export const CARRIED_STATE: Feature = {
+const CARRIED_STATE: Feature = {
   name: 'carried-state',
   title: 'state from simulated workers',
   inTerms: ({ carriesState }) => carriesState !== undefined,
 }
 
-/** With an entry here, nodes report a feature, deploying checks that they have it, and evidence names it. */
+/** With an entry here, nodes report a feature, and evidence names it. */
 export const FEATURES: readonly Feature[] = [
   FEED_GROUPS,
   { name: 'approvers', title: 'approvers', inTerms: ({ approvers }) => approvers !== undefined, format: 7 },

@@ -33,7 +33,7 @@ test('nodes need the secrets of the sources, and the installation those of the t
 test('a node needs the chains that are read and written, and a secret of this owner for each of its hosts', () => {
   const secret = { owner, name: 'PRICES', hosts: ['prices.example'] }
   const about = {
-    program: '1',
+    program: '1.0.0',
     bricks: { webhook: [1], 'http-fetch': [1], notify: [1] },
     chains: ['eip155:1', 'eip155:10'],
     owners: [owner],
@@ -45,21 +45,21 @@ test('a node needs the chains that are read and written, and a secret of this ow
   expect(missingCapabilities({ ...about, secrets: [{ ...secret, hosts: [] }] }, needs)).toEqual(['the secret PRICES for prices.example'])
 })
 
-test('a node must allow the private hosts of the sources and refuse no host, unless it is too old to report them', () => {
+test('a node must allow the private hosts of the sources and refuse no host, if it reports them', () => {
   const steps = [step('http-fetch', { url: 'http://127.0.0.1:4241/' }), { ...step('notify', { url: 'http://127.0.0.1:9/' }), part: 'tail' }]
   const permissions = { hosts: ['127.0.0.1:4241', 'api.prices.example:8443'], chainsRead: [] }
   const local = operatorNeeds({ plan: { steps }, permissions } as unknown as BundleContent, { targets: {} }, owner, catalogue)
-  const released = { program: '1', bricks: { 'http-fetch': [1], notify: [1] }, chains: [], owners: [owner], secrets: [] }
-  expect(missingCapabilities(released, local)).toEqual([])
+  const node = { program: '1.0.0', bricks: { 'http-fetch': [1], notify: [1] }, chains: [], owners: [owner], secrets: [] }
+  expect(missingCapabilities(node, local)).toEqual([])
   expect([local.privateHosts, needs.privateHosts]).toEqual([['127.0.0.1:4241'], []])
-  expect(missingCapabilities({ ...released, allowedHosts: ['127.0.0.1:4241'], refusedHosts: ['ices.example'] }, local)).toEqual([])
-  expect(missingCapabilities({ ...released, allowedHosts: [], refusedHosts: ['prices.example'] }, local)).toEqual([
+  expect(missingCapabilities({ ...node, allowedHosts: ['127.0.0.1:4241'], refusedHosts: ['ices.example'] }, local)).toEqual([])
+  expect(missingCapabilities({ ...node, allowedHosts: [], refusedHosts: ['prices.example'] }, local)).toEqual([
     'a policy that allows the host api.prices.example:8443',
     '127.0.0.1:4241 in its PHAT_ALLOW_HOSTS',
   ])
 })
 
-test('for a Substrate chain, a node needs a version that supports it, an RPC URL, and a policy that allows the calls', () => {
+test('for a Substrate chain, a node needs an RPC URL and a policy that allows the calls', () => {
   const chain = `polkadot:${'45'.repeat(16)}`
   const substrate = {
     owner,
@@ -70,26 +70,21 @@ test('for a Substrate chain, a node needs a version that supports it, an RPC URL
     hosts: [],
     privateHosts: [],
   }
-  const released = { program: '1', bricks: {}, chains: [], owners: [owner], secrets: [] }
-  const current = { ...released, families: ['evm', 'substrate'] }
-  expect(missingCapabilities(released, substrate)).toEqual([expect.stringContaining('an upgrade'), `an RPC URL for ${chain}`])
-  expect(missingCapabilities(current, substrate)).toEqual([`an RPC URL for ${chain}`])
-  expect(missingCapabilities({ ...current, chains: [chain], refusedCalls: ['Balances'] }, substrate)).toEqual([
+  const node = { program: '1.0.0', bricks: {}, chains: [], owners: [owner], secrets: [] }
+  expect(missingCapabilities(node, substrate)).toEqual([`an RPC URL for ${chain}`])
+  expect(missingCapabilities({ ...node, chains: [chain], refusedCalls: ['Balances'] }, substrate)).toEqual([
     'a policy that allows the call Balances.transfer_keep_alive',
   ])
-  const [connected, callOnly] = [
-    { ...current, chains: [chain] },
-    { ...substrate, callOnlyChains: [chain] },
-  ]
-  expect(missingCapabilities(connected, callOnly)).toEqual([expect.stringMatching(/^an upgrade .* without an NFT pallet/)])
-  expect(missingCapabilities({ ...connected, features: ['call-only-chains'] }, callOnly)).toEqual([])
 })
 
-const NOTHING = { owner, bricks: [], chains: [], calls: [], secrets: [], hosts: [], privateHosts: [] }
-const NODE = { program: '1', bricks: { round: [1] }, chains: [], owners: 'any', secrets: [] }
+const NOTHING = { owner, bricks: [], chains: [], calls: [], secrets: [], hosts: [], privateHosts: [], needsEnclave: false }
+const NODE = { program: '1.0.0', bricks: { round: [1] }, chains: [], owners: 'any', secrets: [] }
 
 test.each([
   ['that has never connected', null, {}, ['a node that has connected']],
+  ['that is too old', { ...NODE, program: '0.5.0' }, {}, [expect.stringContaining('an upgrade')]],
+  ['outside an enclave', NODE, { needsEnclave: true }, ['an enclave']],
+  ['in an enclave', { ...NODE, features: ['in-enclave'] }, { needsEnclave: true }, []],
   ['that serves any owner', NODE, {}, []],
   ['that serves other owners', { ...NODE, owners: ['0x22'] }, {}, ['this owner in its policy']],
   ['without a brick', NODE, { bricks: [{ id: 'median', version: 1 }] }, ['version 1 of the brick median']],
@@ -145,11 +140,9 @@ test('a policy refuses a host and its subdomains', () => {
   ])
 })
 
-test('a node needs the calls of the terms and of the bundle, and the chains without an NFT pallet', () => {
+test('a node needs the calls of the terms and of the bundle', () => {
   expect(callsIn({ chains: { a: { calls: ['A.a'] }, b: {} } }, { permissions: { calls: ['B.b', 'A.a'] } })).toEqual(['A.a', 'B.b'])
-  expect(needs).not.toHaveProperty('callOnlyChains')
   expect(callsIn({ chains: { a: { calls: ['A.a'] } } })).toEqual(['A.a'])
-  expect(operatorNeeds(content, { targets: {} }, owner, catalogue, ['polkadot:45']).callOnlyChains).toEqual(['polkadot:45'])
 })
 
 test('a node needs each version of each brick, and the calls that the bundle permits', () => {
@@ -169,16 +162,3 @@ test.each(['requestsPerDay', 'totalRequestsPerDay'])(
     expect(['least', 'most'].map((estimate) => exceededLimit({ [setting]: 50 }, load, estimate)?.setting)).toEqual([undefined, setting])
   },
 )
-
-test('a feed group or an optional agreed value needs a node that knows them', () => {
-  const needsOf = (chain: object, median: object) => {
-    const planned = { plan: { steps: [step('median', median)] }, permissions: { hosts: [], chainsRead: [] } }
-    return operatorNeeds(planned, { targets: {}, chains: { 'eip155:1': chain } }, owner, catalogue)
-  }
-  const lacks = (needs, features: string[]) => missingCapabilities({ owners: 'any', bricks: { median: [1] }, chains: [], features }, needs)
-  expect(lacks(needsOf({}, { optional: false }), [])).toEqual([])
-  for (const needs of [needsOf({ group: true }, {}), needsOf({}, { optional: true })]) {
-    expect(lacks(needs, ['queues'])).toEqual([expect.stringContaining('supports feed groups')])
-    expect(lacks(needs, ['feed-groups'])).toEqual([])
-  }
-})

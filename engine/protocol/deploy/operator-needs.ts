@@ -1,5 +1,4 @@
 import { isPrivateHost } from '../../../bricks/kit'
-import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { NodeAbout } from '../../interfaces'
 import type { BundleContent } from '../../workflow/bundle/bundle'
@@ -7,18 +6,15 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { FEED_GROUPS, type Feature, featuresOfSteps, featuresOfTerms } from './features'
-import { CALL_ONLY_CHAINS_FEATURE, IN_ENCLAVE_FEATURE } from './node-features'
+import { IN_ENCLAVE_FEATURE, isServedRelease, OLDEST_NODE_RELEASE } from './node-release'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
   owner: `0x${string}`
   bricks: { id: string; version: number }[]
   chains: string[]
-  /** The target chains that have no NFT pallet, which older nodes cannot write to. */
-  callOnlyChains?: string[]
-  /** The features of the terms and the workflow that older nodes do not know. */
-  features?: Feature[]
+  /** Whether the terms have an enclave policy. */
+  needsEnclave: boolean
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   /** The secrets that its operator must store, which are those that the owner has not sealed. */
@@ -41,25 +37,17 @@ export function operatorNeeds(
   terms: Pick<DeploymentTerms, 'targets'> & Partial<DeploymentTerms>,
   owner: `0x${string}`,
   catalogue: Catalogue,
-  callOnlyChains: string[] = [],
 ): OperatorNeeds {
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
   const written = Object.values(terms.targets).flatMap((list) => list.map(({ chain }) => chain))
   const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
     part === 'head' ? reachedHosts(findBrick(catalogue, brick, version)?.permissions?.(config)) : [],
   )
-  const hasOptionalValue = content.plan.steps.some(({ brick, version, config }) =>
-    findBrick(catalogue, brick, version)?.flow?.isOptional?.(config),
-  )
-  const features = [
-    ...new Set([...(hasOptionalValue ? [FEED_GROUPS] : []), ...featuresOfTerms(terms), ...featuresOfSteps(content.plan.steps)]),
-  ]
   return {
     owner,
     bricks: [...bricks.values()],
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
-    ...(callOnlyChains.length > 0 && { callOnlyChains }),
-    ...(features.length > 0 && { features }),
+    needsEnclave: terms.enclave !== undefined,
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes').filter(({ name }) => !terms.sealed?.some((seal) => seal.name === name)),
     hosts: content.permissions.hosts,
@@ -103,20 +91,14 @@ export function exceededLimit({ requestsPerDay, totalRequestsPerDay }: NodeAbout
  */
 export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeeds, load?: NodeLoad): string[] {
   if (!about) return ['a node that has connected']
+  if (!isServedRelease(about.program)) return [`an upgrade to Phat Bricks ${OLDEST_NODE_RELEASE} or later`]
   const { owner, bricks, chains, calls, secrets, hosts, privateHosts } = needs
   const { allowedHosts, refusedHosts } = about
   const exceeded = load && load.added > 0 && exceededLimit(about, load, 'least')
   const versions = new Map(Object.entries(about.bricks))
   const missingChains = chains.filter((chain) => !about.chains.includes(chain))
-  const isOutdated = !about.families?.includes('substrate') && missingChains.some((chain) => familyOf(chain) === 'substrate')
-  const unwritable = isOutdated || about.features?.includes(CALL_ONLY_CHAINS_FEATURE) ? [] : (needs.callOnlyChains ?? [])
   return [
-    ...unwritable.map((chain) => `an upgrade to a version of Phat Bricks that can write without an NFT pallet, as ${chain} needs`),
-    ...(needs.features ?? [])
-      .filter(({ name }) => !about.features?.includes(name))
-      .map(({ title }) => `an upgrade to a version of Phat Bricks that supports ${title}`),
-    ...(needs.features?.some(({ name }) => name === 'enclaves') && !about.features?.includes(IN_ENCLAVE_FEATURE) ? ['an enclave'] : []),
-    ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
+    ...(needs.needsEnclave && !about.features?.includes(IN_ENCLAVE_FEATURE) ? ['an enclave'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks
       .filter(({ id, version }) => !versions.get(id)?.includes(version))

@@ -19,7 +19,6 @@ import { withStepWarnings } from '../../../bricks/kit/standards/step-warnings'
 import { scheduledTimeMs } from '../../../bricks/kit/time/scheduled-time'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { script } from '../../workflow/sandbox'
-import { warnOfUrls, withCharsetWarning } from './host-warnings'
 import { collectInputs, isSkipped, own, type StepInputs, skippedBy } from './inputs'
 import { deduplicateChainReads, entriesOf, gatherItems, runItems } from './loop'
 import { inputTypesOf, type PreparedStep, type Program } from './program'
@@ -89,7 +88,6 @@ function runWithInputs(
   if (collected.explanation !== undefined) running.explain(collected.explanation)
   try {
     if (!brick) throw missingBrick(step)
-    if (brick.needs.includes('http')) warnOfUrls(step.config, collected.inputs, running.explain)
     if (!brick.execute) return running.succeed({})
     const outputs = withStepWarnings(running, brick.execute)
     return outputs instanceof Promise
@@ -129,9 +127,7 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
   get host(): Host {
     // The host has only the capabilities in the brick’s `needs`. The type of `defineBrick` keeps the brick from using others.
     const { host, hostOf } = this.given
-    const restricted = restrictHost(this.prepared.brick, hostOf ? hostOf(this.prepared.step.id) : host)
-    if (restricted.http) restricted.http = withCharsetWarning(restricted.http, this.explain)
-    return restricted as Host
+    return restrictHost(this.prepared.brick, hostOf ? hostOf(this.prepared.step.id) : host) as Host
   }
   get inputTypes(): InputTypes {
     return inputTypesOf(this.prepared.step, this.prepared.types)

@@ -1,14 +1,13 @@
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
-import { deliveryPolicyOf } from '../delivery/policy'
+import { deliveryPolicyOf, type WritePolicy } from '../delivery/policy'
 import type { DeploymentTerms } from '../deploy/act'
 import { writeSkipsOf } from '../schedule/write-skip'
 import type { HealthFacts } from './facts'
 
-/**
- * Returns what health expects of a version’s writes. A feed is judged by the policy of current nodes, so it is late while older nodes or a
- * call make it wait for finality. A workflow that only makes calls may wait as long as any nodes require.
- */
+const awaitsFinality = ({ nextRunAfter }: WritePolicy): boolean => nextRunAfter === 'final'
+
+/** Returns what health expects of a version’s writes. A feed is judged by its own rule, so it is late while a call makes it wait for finality. */
 export function deliveryFactsOf(
   content: BundleContent,
   terms: Pick<DeploymentTerms, 'targets'> & { groupChains: readonly string[] },
@@ -19,10 +18,7 @@ export function deliveryFactsOf(
   const skips = writeSkipsOf(content, catalogue)
   const descriptions = new Map(content.settlements.map(({ node, feed }) => [node, feed?.description]))
   return {
-    awaitsFinality:
-      feeds.length > 0
-        ? feeds.every(({ nextRunAfter }) => nextRunAfter === 'final')
-        : deliveryPolicyOf({ content, terms, nodes: 'earlier' }, catalogue).writes.some(({ nextRunAfter }) => nextRunAfter === 'final'),
+    awaitsFinality: feeds.length > 0 ? feeds.every(awaitsFinality) : writes.some(awaitsFinality),
     targets: writes.map(({ node, slot, chain, isFeed }) => ({
       node,
       slot,

@@ -4,13 +4,12 @@ import { describeRecoverability } from './describe-recoverability'
 import { assessRecoverability, type CopyState, type RecoveryFacts } from './recoverability'
 
 const NOW_MS = 1_000_000
-const about = { program: '0.3.0', bricks: {}, chains: [], secrets: [], owners: [], features: ['state-copies'] }
+const about = { program: '1.0.0', bricks: {}, chains: [], secrets: [], owners: [] }
 const record: OperatorRecord = { address: '0x01', name: 'Node', source: 'added', seenMs: NOW_MS, about }
 const NODES: Record<CopyState, Pick<RecoveryFacts['operators'][number], 'record' | 'answer'>> = {
   confirmed: { record, answer: null },
   pending: { record, answer: undefined },
   refused: { record, answer: { code: 'node_owner_refused', message: 'No.', remedy: 'Allow the owner.' } },
-  outdated: { record: { ...record, about: { ...about, features: undefined } }, answer: null },
   offline: { record: { ...record, seenMs: 0 }, answer: null },
   unknown: { record: undefined, answer: null },
 }
@@ -20,7 +19,7 @@ function assess(copies: CopyState[], change: Partial<RecoveryFacts> = {}) {
   return assessRecoverability({ operators, pendingChains: [], embeddedChains: [], ...change }, NOW_MS)
 }
 
-test.each(['refused', 'outdated', 'offline', 'unknown'] as const)('of four nodes, one may be %s, but not two', (copy) => {
+test.each(['refused', 'offline', 'unknown'] as const)('of four nodes, one may be %s, but not two', (copy) => {
   expect(assess([copy, 'confirmed', 'confirmed', 'confirmed']).state).toBe('recoverable')
   const { state, nodes, problems } = assess([copy, copy, 'confirmed', 'confirmed'])
   expect([state, nodes[0].copy]).toEqual(['unrecoverable', copy])

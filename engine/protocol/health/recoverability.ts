@@ -1,11 +1,10 @@
 import type { Hex } from 'viem'
 import type { CopyProblem, OperatorRecord } from '../../interfaces'
 import { quorumOf } from '../committee/committee'
-import { canRecover } from '../deploy/node-features'
 import { isOnline } from './operator-uptime'
 
 /** Whether a node keeps a deployment. It is `pending` from a change of either until the node has answered. */
-export type CopyState = 'confirmed' | 'pending' | 'refused' | 'outdated' | 'offline' | 'unknown'
+export type CopyState = 'confirmed' | 'pending' | 'refused' | 'offline' | 'unknown'
 
 /** Whether a deployment would survive the loss of its installation. */
 export interface Recoverability {
@@ -34,19 +33,11 @@ const listOf = (names: readonly string[]): string => new Intl.ListFormat('en-GB'
 function copyStateOf({ record, answer }: RecoveryFacts['operators'][number], nowMs: number): CopyState {
   if (!record) return 'unknown'
   if (!isOnline(record, nowMs)) return 'offline'
-  if (!record.about || !canRecover(record.about)) return 'outdated'
-  return answer === undefined ? 'pending' : answer === null ? 'confirmed' : 'refused'
+  if (answer === undefined) return 'pending'
+  return answer === null ? 'confirmed' : 'refused'
 }
 
-/** The warning about nodes whose version keeps no deployments. */
-export const outdatedNodesProblem = (names: readonly string[]): CopyProblem => ({
-  code: 'node_cannot_recover',
-  message: `${listOf(names)} ${names.length === 1 ? 'runs' : 'run'} a version of Phat Bricks that cannot recover deployments.`,
-  remedy: 'Ask them to upgrade. Each node gets the deployment when it reconnects.',
-})
-
 const PROBLEMS: Partial<Record<CopyState, (names: readonly string[]) => CopyProblem>> = {
-  outdated: outdatedNodesProblem,
   offline: (names) => ({
     code: 'operator_not_ready',
     message: `${listOf(names)} ${names.length === 1 ? 'is' : 'are'} offline.`,

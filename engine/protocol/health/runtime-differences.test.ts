@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { runtimeDifferences } from './runtime-differences'
 
 const on = (node: string, tzdata: string) => ({ program: '0.4.0', runtime: { node, tzdata } })
-const [current, newer, earlier] = [on('24.1.0', '2026f'), on('24.1.0', '2027a'), { program: '0.3.0' }]
+const [current, newer] = [on('24.1.0', '2026f'), on('24.1.0', '2027a')]
 const ZONE = ['America/Vancouver']
 const warn = (abouts, zones) =>
   runtimeDifferences(
@@ -17,12 +17,10 @@ test.each([
   ['tzdata differs, but no zone is used', [current, newer], [], []],
   ['tzdata differs', [current, newer], ZONE, ['tzdata_differs']],
   ['only the installation differs', [newer, newer], ZONE, ['tzdata_differs']],
-  ['all nodes use their host’s rules', [earlier, earlier], [], ['node_host_rules']],
 ])('warns only if results can change: %s', (_, abouts, zones, codes) => expect(warn(abouts, zones).map(({ code }) => code)).toEqual(codes))
 
 test('names the nodes, their data and the zone', () => {
-  expect(warn([current, newer, earlier], ZONE).map(({ message }) => message)).toEqual([
-    expect.stringMatching(/^C runs a release before 0.4.0.*America.Vancouver/),
+  expect(warn([current, newer], ZONE).map(({ message }) => message)).toEqual([
     expect.stringContaining('2026f (the installation, A); 2027a (B).'),
   ])
 })

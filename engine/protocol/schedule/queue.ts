@@ -13,11 +13,5 @@ export const queuedStartSchema = z.object({
   startedMs: z.int(),
   /** The latest time that the run’s reports may carry. See `latestReportMs`. */
   notAfterMs: z.int().exactOptional(),
-  /**
-   * Set for nodes that do not take `pendingWrites`, while an earlier write to the run’s feeds is not final. With `last_pass`
-   * they will hold the value that passed their gate last, and with `unknown` the run must write. Members cannot verify it: a false claim
-   * adds or drops a write of an agreed value, and a coordinator can drop a run anyway.
-   */
-  pendingWrite: z.enum(['last_pass', 'unknown']).exactOptional(),
 })
 export type QueuedStart = z.output<typeof queuedStartSchema>

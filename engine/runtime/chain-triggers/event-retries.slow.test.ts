@@ -322,13 +322,6 @@ test.each(COMMITTEES)('with %s, an event whose failure was signed without a repo
   expect([await orders.written(), await orders.items()]).toEqual([[7], []])
 })
 
-test('a failure that nodes of 0.5.0 have signed stays an open item, which says why it has no retry', SLOW, async () => {
-  const orders = await startEvent(operators, { status: 200, body: '{"count":-1}' })
-  await database.query(`update operator set about = jsonb_set(about, '{features}', (about->'features') - 'failed-events')`)
-  await settleRun(at, orders.first)
-  expect(await orders.items()).toMatchObject([{ can_retry: false, remedy: expect.stringContaining('nodes of 0.5.0') }])
-})
-
 test('events that expired in the queue, or after their agreement, while the engine was down are retried', SLOW, async () => {
   const orders = await startEvent(operators, UP)
   await orders.emit(2)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { policyOf } from '../../protocol/delivery/workflows.fixture'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
-import { judgeAdmission, judgeWait, mayFollowUnqueued, needsDeployment, needsTurn, waitsForUpgradedNodes } from './admission'
+import { judgeAdmission, judgeWait, mayFollowUnqueued, needsDeployment, needsTurn } from './admission'
 
 const runOf = (change) => ({ turn: 'active', status: 'due', version: 1, waitsFor: null, triggerKey: 'key', dueMs: 0, ...change })
 const concurrent = { turn: 'passed', waitsFor: 'precondition' }
@@ -53,15 +53,3 @@ test.each([
 ])('whether a run with %j of “%s” waits for an earlier scheduled or manual run: %s', (run, text, waits) => {
   expect(mayFollowUnqueued(runOf(run), policyOf(text))).toBe(waits)
 })
-
-test.each([
-  ['current', 'current', 300, false],
-  ['earlier', 'earlier', 300, false],
-  ['current', 'earlier', 150, false],
-  ['current', 'earlier', 151, true],
-])(
-  'with %s nodes, of which the connected ones are %s, a run of %i ms waits for upgraded ones: %s',
-  (installed, available, ageMs, waits) => {
-    expect(waitsForUpgradedNodes({ installed, available }, ageMs, 300)).toBe(waits)
-  },
-)

@@ -3,7 +3,6 @@
 import type { DeploymentRecord, RunRecord } from '../../interfaces'
 import { isRetry } from '../../protocol/attest/retry'
 import type { DeliveryPolicy } from '../../protocol/delivery/policy'
-import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { OLDEST_DUE_MS } from '../../protocol/schedule/due'
 
 /** Whether a run’s deployment is read first. A run that takes no turn learns of a change from its task, which saves a query for each message. */
@@ -33,10 +32,3 @@ export const needsTurn = ({ turn }: RunRecord, { queue }: DeliveryPolicy): boole
 /** Whether a run may depend on a scheduled or manual run, which has no place in the queue. */
 export const mayFollowUnqueued = (run: RunRecord, { state }: DeliveryPolicy): boolean =>
   isRetry(run) || (run.version > 1 && state !== 'none')
-
-/** Whether a run is too old for the earlier nodes that the connected quorum needs, while a quorum of upgraded ones exists. */
-export const waitsForUpgradedNodes = (
-  { available, installed }: { available: NodeSupport; installed: NodeSupport },
-  ageMs: number,
-  freshMs: number,
-): boolean => available === 'earlier' && installed !== 'earlier' && ageMs > freshMs / 2

@@ -3,9 +3,7 @@
 import { zeroAddress } from 'viem'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
-import { downgradeNode } from '../../adapters/nodes/ready-operators.fixture'
 import { openChains } from '../../host/start/open-chains'
-import { PENDING_WRITES_FEATURE } from '../../protocol/deploy/node-features'
 import { chainOf } from '../deps'
 import { openCoordinator } from '../member/coordinator.fixture'
 import { feedGraph, pressRun } from '../testing/installation.fixture'
@@ -94,17 +92,6 @@ test('a call lets the feed beside it go on, and is made once', async () => {
   for (const value of [1, 2, 3]) await feed.move(value)
   await feed.shows(1, 3, 6)
   await feed.after(() => feed.paid(address)).toEqual([1, 3, 6])
-})
-
-test('a feed waits for finality only while fewer than a quorum of its nodes are upgraded', async () => {
-  const feed = await open(polled(rowGraph(sum, feedWrite)), secondGeneration(OPERATORS))
-  await downgradeNode(deps.store, OPERATORS[0].address, PENDING_WRITES_FEATURE)
-  await feed.move(1)
-  await feed.shows(1)
-  await downgradeNode(deps.store, OPERATORS[1].address, PENDING_WRITES_FEATURE)
-  await pressRun(installation, feed.id)
-  await feed.shows(1, 2)
-  expect((await feed.runs()).map(({ letsNextStart }) => letsNextStart)).toEqual([true, false])
 })
 
 test('the next run makes an expired write good', async () => {

@@ -6,7 +6,7 @@ import { openHome } from '../use-cases/recovery/installations.fixture'
 import { CHAIN, dedupe, deviation, feedWrite, LOGGING, openQueue, pay, rowGraph, sum } from './queue.fixture'
 import { MINUTE_MS, OPERATORS, openQueueSuite } from './queue-suite.fixture'
 
-const { coordinator, query, pass, openItems, openOrders } = await openQueueSuite()
+const { coordinator, pass, openItems, openOrders } = await openQueueSuite()
 afterAll(() => coordinator.close())
 
 const bound = { id: 'bound', brick: 'bound', version: 1, config: { min: '0', max: '10' } }
@@ -116,15 +116,6 @@ test('a late message does not supersede the open item of a newer one', async () 
   await queue.send(5, { signedMs: coordinator.clock.nowMs() - MINUTE_MS })
   await queue.finish()
   expect(await openItems(queue)).toEqual([triggerItem(1)])
-})
-
-test('nodes of an earlier release do not get a message that would set a feed back', async () => {
-  const queue = await openQueue(coordinator, rowGraph(feedWrite), secondGeneration(OPERATORS))
-  await query('update operator set about = about || $1', [{ features: [] }])
-  await queue.send(110)
-  await queue.send(101, { signedMs: coordinator.clock.nowMs() - MINUTE_MS })
-  await queue.finish()
-  expect([await queue.rounds(), await openItems(queue)]).toMatchObject([[{ value: 110 }], [triggerItem(2)]])
 })
 
 test('messages that wait when their deployment is closed are open items', async () => {

@@ -26,25 +26,23 @@ import { startingState } from './starting-state'
 export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<PreparedRun | null> {
   try {
     const status = operatorsOf(due.terms) ? await checkNodes(deps, due.terms) : undefined
-    const nodes = status?.available ?? 'current'
     const parties = [{ name: 'the installation', about: OWN_RUNTIME }, ...(status?.runtimes ?? [])]
     const runtimes = relevantRuntimes(parties, zonesIn(due.bundle.content.plan.steps.map(({ config }) => config)).length > 0)
     const startedMs = Math.max(deps.clock.nowMs(), due.run.dueMs)
-    const loaded =
-      RUN_KINDS[due.run.kind].isQueued && nodes !== 'earlier' ? { ...due, run: { ...due.run, epoch: epochOf(startedMs) } } : due
+    const loaded = RUN_KINDS[due.run.kind].isQueued ? { ...due, run: { ...due.run, epoch: epochOf(startedMs) } } : due
     const chosen = await chooseCommittee(deps, loaded)
     const targets = await openTargets(deps, loaded, chosen.committee)
     if (isRetry(due.run)) requireRetryTarget(due.bundle, targets.targets, retryInputSchema.parse(due.run.input))
-    const queue = await planQueuedStart(deps, due, nodes, startedMs, targets.targets)
-    const state = await startingState(deps, loaded, nodes)
-    const pending = nodes === 'current' && { pendingWrites: await findPendingWrites(deps, loaded, { ...chosen, ...targets }) }
+    const queue = await planQueuedStart(deps, due, startedMs, targets.targets)
+    const state = await startingState(deps, loaded)
+    const pendingWrites = await findPendingWrites(deps, loaded, { ...chosen, ...targets })
     const releases = await loadReleases(deps, loaded)
     const prepared = {
       ...chosen,
       ...releases,
       ...targets,
       ...state,
-      ...pending,
+      pendingWrites,
       ...(queue && { queue }),
       ...(runtimes && { runtimes }),
       note: due.run.note,

@@ -6,7 +6,6 @@ import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { command as verify } from '../../cli/commands/verify'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { basisOf } from '../../protocol/agree/basis'
-import { QUEUES_FEATURE } from '../../protocol/deploy/node-features'
 import { MAX_QUEUE_LENGTH } from '../../protocol/schedule/queue'
 import { tasksOf } from '../member/drive.fixture'
 import { type PreparedRun, withVersion } from '../runs/load'
@@ -166,17 +165,6 @@ test('no message starts while too few nodes are connected, so none is lost howev
   expect(await queue.paid()).toEqual([[1, 2, 3]])
 })
 
-test('nodes of an earlier release get none of the new fields, and still pay every order', async () => {
-  const queue = await openOrders(OPERATORS)
-  const setAbout = (change) => query(`update operator set about = about || $1`, [{ features: change }])
-  await setAbout([])
-  for (const value of [1, 2]) await queue.send(value)
-  const runs = await queue.finish()
-  await setAbout([QUEUES_FEATURE])
-  expect(runs.map(({ prepared }) => prepared.queue)).toEqual([undefined, undefined])
-  expect(await queue.paid()).toEqual([[1, 2]])
-})
-
 test('a full queue refuses a new message and stores nothing, but still answers a duplicate', async () => {
   const queue = await openOrders([])
   const { run } = await queue.send(1)
@@ -198,20 +186,6 @@ test('a member refuses an old message whose feed would show it as new', async ()
   for (const claimed of [{ startedMs }, { startedMs, notAfterMs: startedMs }])
     await expect(coordinator.members.observe({ ...task, prepared: { ...task.prepared, queue: claimed } })).rejects.toThrow('too long ago')
   await expect(coordinator.members.observe(task)).resolves.toHaveProperty('signature')
-})
-
-test('an old message waits while the connected nodes form a quorum only with one of an earlier release', async () => {
-  const queue = await openOrders(OPERATORS)
-  await queue.send(1)
-  await pass(20 * MINUTE_MS)
-  const [old, offline] = OPERATORS.map(({ address }) => address)
-  await query('update operator set seen_ms = $1 where address <> $2', [coordinator.clock.nowMs(), offline])
-  await query('update operator set about = about || $1 where address = $2', [{ features: [] }, old])
-  await queue.step()
-  expect((await queue.runs())[0].reason).toContain('a quorum of upgraded nodes is connected')
-  await query('update operator set seen_ms = $1', [coordinator.clock.nowMs()])
-  await queue.finish()
-  expect(await queue.paid()).toEqual([[1]])
 })
 
 test('a queue that cannot move does not count in the installation’s backlog', async () => {

@@ -4,7 +4,6 @@ import type { Outcome } from '../../protocol/attest/attestation'
 import { latestReportMs, sentMsOf } from '../../protocol/attest/report-time'
 import { isRetry } from '../../protocol/attest/retry'
 import { retriesEvent } from '../../protocol/chain-watch/event-retry'
-import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { triggerOf } from '../../protocol/schedule/due'
 import type { QueuedStart } from '../../protocol/schedule/queue'
@@ -19,39 +18,29 @@ const MESSAGE_SLACK_MS = 3_000
 const DEFAULT_FINALITY_MS = 1_800_000
 
 /**
- * Fixes the times of a queued run as it starts. Returns undefined for any other run, and if its nodes are too old to use them.
+ * Fixes the times of a queued run as it starts. Returns undefined for any other run.
  * @throws {Fault} `message_late`.
  */
 export async function planQueuedStart(
   deps: RuntimeDeps,
   loaded: LoadedRun,
-  nodes: NodeSupport,
   startedMs: number,
   targets: Prepared['targets'],
 ): Promise<QueuedStart | undefined> {
-  const { run, bundle } = loaded
-  if (!RUN_KINDS[run.kind].isQueued) return undefined
-  const hasQueues = nodes !== 'earlier'
+  if (!RUN_KINDS[loaded.run.kind].isQueued) return undefined
   const place = await placeInTime(deps, loaded, targets)
   // The reports of a run have one time, so either all of its feeds ignore it or none does.
-  if (place?.lateIn === 'mixed')
-    throw lateFault(
-      'It would set one feed back, or be missing from another.',
-      'To accept late messages, write totals and averages in a workflow of their own.',
+  if (place?.isLateInMixedOrder)
+    throw new Fault(
+      'message_late',
+      'This message arrived after a newer one was written. It would set one feed back, or be missing from another.',
+      {
+        remedy:
+          'Have it sent as a new message if it is still needed. To accept late messages, write totals and averages in a workflow of their own.',
+      },
     )
-  if (place?.lateIn === 'sent' && !hasQueues)
-    throw lateFault('Nodes of earlier releases would set the feed back.', 'Ask the operators to upgrade Phat Bricks.')
-  if (!hasQueues) return undefined
-  if (!place) return { startedMs }
-  const hasGate = bundle.content.plan.steps.some(({ guards }) => guards?.length)
-  const pendingWrite = hasGate && nodes === 'queues' ? await findPendingWrite(deps, loaded, place.newestSentMs) : undefined
-  return { startedMs, ...(place.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }), ...(pendingWrite && { pendingWrite }) }
+  return { startedMs, ...(place?.notAfterMs !== undefined && { notAfterMs: place.notAfterMs }) }
 }
-
-const lateFault = (effect: string, remedy: string): Fault =>
-  new Fault('message_late', `This message arrived after a newer one was written. ${effect}`, {
-    remedy: `Have it sent as a new message if it is still needed. ${remedy}`,
-  })
 
 /** Returns the change that records the times of a run’s reports, by which later messages are dated. */
 export async function reportTimesOf(
@@ -85,7 +74,7 @@ async function placeInTime(deps: RuntimeDeps, loaded: LoadedRun, targets?: Prepa
   const ownMs = isRetry(run) ? run.dueMs : sentMsOf(trigger, run) - tieBreakMs
   const { newestSentMs, ...neighbours } = await store.neighbourTimes(run.deploymentId, order === 'sent' ? ownMs : Number.MAX_SAFE_INTEGER)
   const sentMs = order === 'sent' ? ownMs : Math.max(ownMs, newestSentMs ?? 0)
-  if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs, newestSentMs }
+  if (order === null || (!trigger.delivery && !trigger.watch)) return { sentMs }
   const watched = isRetry(run) ? null : trigger.watch
   const slackMs = watched ? (deps.chains.get(watched.chain)?.settings.finality.timeoutMs ?? DEFAULT_FINALITY_MS) : MESSAGE_SLACK_MS
   const feeds = Object.values(targets ?? {}).flatMap((list) => list.filter(({ feed }) => feed))
@@ -93,19 +82,5 @@ async function placeInTime(deps: RuntimeDeps, loaded: LoadedRun, targets?: Prepa
   const lostMs = mayBeLate ? await findLostWriteMs(deps, loaded, trigger, feeds, neighbours.beforeMs) : null
   const afterMs = lostMs === null ? neighbours.afterMs : Math.min(lostMs, neighbours.afterMs ?? lostMs)
   const notAfterMs = Math.min(latestReportMs(ownMs, slackMs, { ...neighbours, afterMs }), run.dueMs + trigger.freshMs)
-  return {
-    sentMs,
-    newestSentMs,
-    notAfterMs,
-    lateIn: ownMs < (newestSentMs ?? 0) || (order === 'sent' && Number.isFinite(lostMs)) ? order : null,
-  }
-}
-
-async function findPendingWrite(deps: RuntimeDeps, { run }: LoadedRun, newestSentMs: number | null): Promise<QueuedStart['pendingWrite']> {
-  const pending = await deps.store.lastPendingWrite(run.deploymentId)
-  const writer = pending && (await deps.store.run(pending.run))
-  if (!pending || !writer) return undefined
-  // The feed ignores a message that came after a newer one, and another version may write other feeds. A later write may also have failed.
-  const isLastPass = pending.sentMs === newestSentMs && writer.version === run.version
-  return isLastPass ? 'last_pass' : 'unknown'
+  return { sentMs, notAfterMs, isLateInMixedOrder: order === 'mixed' && ownMs < (newestSentMs ?? 0) }
 }

@@ -1,6 +1,5 @@
 import type { StateSnapshot } from '../../interfaces'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
-import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { findBrick } from '../../workflow/compile/resolve'
@@ -25,10 +24,10 @@ import { checkNewGuard } from './new-guard'
  * Chooses the state that a deployment’s next run starts from: the newest one, or the empty one after a reset.
  * @throws {Fault} `state_reserved`, `state_unavailable`.
  */
-export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes: NodeSupport): Promise<StateLocation> {
+export async function startingState(deps: RuntimeDeps, loaded: LoadedRun): Promise<StateLocation> {
   const { store, catalogue } = deps
   const { run, deployment, terms, version } = loaded
-  const policy = policyOfVersion(catalogue, loaded, nodes, RUN_KINDS[run.kind].isQueued)
+  const policy = policyOfVersion(catalogue, loaded, RUN_KINDS[run.kind].isQueued)
   if (policy.state === 'none') return { stateVersion: 0 }
   if (operatorsOf(terms)) await catchUpState(deps, loaded)
   await checkNewGuard(deps, loaded)
@@ -36,7 +35,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes:
   // Members also remember the reports of an earlier version, whatever this one does.
   const mayHaveDelivered = version.n > 1 || policy.writes.some(({ commitsState }) => commitsState)
   if (mayHaveDelivered) {
-    await reconcileUndeliveredRun(deps, loaded, newest, nodes === 'earlier' || policy.awaitsRecordedCalls)
+    await reconcileUndeliveredRun(deps, loaded, newest, policy.awaitsRecordedCalls)
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
@@ -45,7 +44,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun, nodes:
   if (!pending) return locateState(loaded, newest, writer)
   await checkCarry(deps, loaded)
   await carryState(deps, loaded, pending)
-  return startingState(deps, loaded, nodes)
+  return startingState(deps, loaded)
 }
 
 /**

@@ -41,7 +41,7 @@ export const readSettled = (task: MemberTask, verified: VerifiedTask, deps: Memb
   memoizeReads([verified, task.run, task.prepared, task.state, deps], async () => {
     const feeds = guardedFeedsOf(task, verified)
     if (feeds.length === 0) return {}
-    return task.prepared.pendingWrites ? readLatest(task, feeds, deps) : readFinal(task, feeds, deps)
+    return readLatest(task, feeds, deps)
   })
 
 function guardedFeedsOf({ prepared, state }: MemberTask, { bundle, catalogue }: VerifiedTask): GuardedFeed[] {
@@ -64,16 +64,15 @@ function guardedFeedsOf({ prepared, state }: MemberTask, { bundle, catalogue }: 
   return [...feeds.values()]
 }
 
-/** Starts to read the feeds of each chain, in its latest block or in the block that was final at `finalAtMs`. */
+/** Starts to read the feeds of each chain in its latest block. */
 function readByChain(
   feeds: readonly GuardedFeed[],
   deps: MemberDeps,
   read: (reader: FeedReader, feed: GuardedFeed) => Promise<SettledRead>,
-  finalAtMs?: number,
 ): Promise<Reads>[] {
   return [...new Set(feeds.map(({ target }) => target.chain))].map(async (chain) => {
     const own = feeds.filter(({ target }) => target.chain === chain)
-    const reader = await targetReaderOf(deps, chain)?.feeds(finalAtMs)
+    const reader = await targetReaderOf(deps, chain)?.feeds()
     if (!reader) throw refuse(`There is no feed at ${own[0]?.key}.`)
     return Object.fromEntries(await Promise.all(own.map(async (feed) => [feed.key, await read(reader, feed)] as const)))
   })
@@ -126,14 +125,3 @@ function pendingWritesOf({ run, deployment, prepared }: MemberTask, { recover }:
 /** A feed keeps its time in seconds. */
 const toRead = ({ answer, observedAtMs, isVerified }: CheckedWrite, { decimals }: GuardedFeed): SettledRead =>
   isVerified ? { amount: writeDecimal({ coefficient: answer, scale: decimals }), updatedAtMs: observedAtMs - (observedAtMs % 1_000) } : null
-
-/**
- * Reads as nodes before 0.4.0 do, for a committee whose quorum needs one of them: in the newest final block at or before the run’s start.
- * While a queued write is not final, the value comes from the signed state instead.
- */
-async function readFinal({ run, prepared }: MemberTask, feeds: readonly GuardedFeed[], deps: MemberDeps): Promise<Reads> {
-  const { startedMs = run.dueMs, pendingWrite } = prepared.queue ?? {}
-  if (pendingWrite) return Object.fromEntries(feeds.map(({ key, lastPass }) => [key, pendingWrite === 'last_pass' ? lastPass : null]))
-  const chains = readByChain(feeds, deps, (reader, { target, decimals }) => reader.value(target, decimals), startedMs)
-  return Object.assign({}, ...(await Promise.all(chains)))
-}

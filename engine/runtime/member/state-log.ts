@@ -8,7 +8,7 @@ import { termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
-import { hasWrite, policyOfVersion, supportOf } from '../runs/policy'
+import { hasWrite, policyOfVersion } from '../runs/policy'
 import { stateUseOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import type { StateTask } from './check-state'
@@ -36,7 +36,7 @@ const checks = createLruCachePerDeps<Promise<void>>(5_000)
  */
 export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, deps: MemberDeps, outcome?: Outcome): Promise<void> {
   const { bundle, catalogue } = verified
-  const policy = policyOfVersion(catalogue, verified, supportOf(task.prepared))
+  const policy = policyOfVersion(catalogue, verified)
   if (policy.state === 'none') return
   const position = positionOf(task, verified)
   const isAnswer = (node: string) => bundle.content.settlements.some((point) => point.node === node && point.answer)

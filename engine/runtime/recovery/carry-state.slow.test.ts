@@ -2,7 +2,6 @@ import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { upgradeFieldsOf } from '../../protocol/deploy/approvers/draft-upgrade'
-import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { openModelDatabase } from '../chaos/model/database.fixture'
 import { driveRun } from '../coordinator/drive'
 import { chainOf } from '../deps'
@@ -46,8 +45,7 @@ async function changeOverAtOne() {
   return id
 }
 
-const sendCopies = (id: Hex) =>
-  Promise.all(operators.map(({ address }) => sendCopy(base.deps, id, { address, features: [STATE_COPIES_FEATURE] })))
+const sendCopies = (id: Hex) => Promise.all(operators.map(({ address }) => sendCopy(base.deps, id, { address })))
 
 /** Asks the first node to take over a made-up state, with the act of version `n` as the consent. */
 async function offer(id: Hex, n: number, count: number) {
@@ -148,7 +146,7 @@ test('after a restore, a copy takes the nodes’ newer state instead of carrying
   invalidateCatchUp(base.deps, id)
   await openAccount(base.deps, chainOf(base.deps, CHAIN))
   expect(await engine.newestStateVersion(id)).toBe(1)
-  await sendCopy({ ...base.deps, gaps: [gap] }, id, { address: operators[0].address, features: [STATE_COPIES_FEATURE] })
+  await sendCopy({ ...base.deps, gaps: [gap] }, id, { address: operators[0].address })
   expect([await engine.newestStateVersion(id), await engine.hasStateToCarry(id)]).toEqual([2, false])
 })
 

@@ -2,7 +2,6 @@ import type { Hex } from 'viem'
 import { backoffDelayMs, Fault } from '../../../bricks/kit'
 import type { DueCopy } from '../../adapters/prisma/store'
 import type { CopyProblem } from '../../interfaces'
-import { canRecover } from '../../protocol/deploy/node-features'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
 import { inBatches } from '../async/in-batches'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
@@ -58,9 +57,9 @@ export function startCopyLoop(deps: RuntimeDeps): PollLoop {
   return { kick, stop: loop.stop }
 }
 
-/** Returns the nodes that are online, and whose version keeps deployments. */
-export const connectedNodes = async ({ store, clock }: RuntimeDeps): Promise<ConnectedNode[]> =>
-  (await store.connectedNodes(clock.nowMs() - OFFLINE_AFTER_MS)).filter(canRecover)
+/** Returns the nodes that are online. */
+export const connectedNodes = ({ store, clock }: RuntimeDeps): Promise<ConnectedNode[]> =>
+  store.connectedNodes(clock.nowMs() - OFFLINE_AFTER_MS)
 
 /** Sends copies to one node and stores its answers. It stops early if the node does not answer, which may have gone offline. */
 export async function sendCopies(deps: RuntimeDeps, node: ConnectedNode, copies: readonly DueCopy[], signal?: AbortSignal): Promise<void> {

@@ -1,6 +1,5 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
-import { PENDING_WRITES_FEATURE, QUEUES_FEATURE, STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { CHAIN, dedupe, feedWrite, LOGGING, openQueue, pay, rowGraph } from '../coordinator/queue.fixture'
 import { OPERATORS, openQueueSuite } from '../coordinator/queue-suite.fixture'
 import { chainOf } from '../deps'
@@ -51,15 +50,14 @@ const withFeed = await changeOver([1], { graph: ordersWithFeed, otherTargets: { 
 const unused = await changeOver([])
 const carried = await changeOver([1])
 const carriedAndLostTwice = await changeOver([1])
-for (const { id } of [carried, carriedAndLostTwice])
-  for (const { address } of OPERATORS) await sendCopy(base.deps, id, { address, features: [STATE_COPIES_FEATURE] })
+for (const { id } of [carried, carriedAndLostTwice]) for (const { address } of OPERATORS) await sendCopy(base.deps, id, { address })
 
 /** Recovers a deployment on a new installation, or on one that is restored from `backup`. */
 async function recover({ id, graph, address }: typeof lost, backup?: TestBackup) {
   await pass(10_000)
   const home = await openHome(base, OPERATORS, owner, backup)
   onTestFinished(() => home.close())
-  for (const operator of OPERATORS) await home.reconnect(operator, [QUEUES_FEATURE, PENDING_WRITES_FEATURE])
+  for (const operator of OPERATORS) await home.reconnect(operator)
   await openAccount(home.deps, chain)
   await home.recover(id)
   const queue = await openQueue(home, graph, {}, id)
@@ -121,7 +119,7 @@ test('a message from before the lost state is not paid again after a second reco
 test('a node learns of a lost state with its copy, before any run', async () => {
   const { home, id } = await recover(copied)
   const [{ address }] = OPERATORS
-  await sendCopy(home.deps, id, { address, features: [STATE_COPIES_FEATURE] })
+  await sendCopy(home.deps, id, { address })
   const [{ stateLostMs }] = await home.deps.store.callScans([id])
   expect(await base.nodeJournal.kept(id, address, 'stateLoss', 1)).toMatchObject([{ rank: [stateLostMs, 0] }])
 })

@@ -6,7 +6,7 @@ import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
-import { hasWrite, policyOfVersion, writePoliciesOf } from '../runs/policy'
+import { hasWrite, writePoliciesOf } from '../runs/policy'
 import { NO_DRAW, stateUseOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { askOperators, isRefused, stateUnavailableFault } from './ask-operators'
@@ -34,7 +34,7 @@ export async function findNextState(
     if (kind === 'fail' || Object.keys(state).length === 0 || (await isRecordedHere(deps, proposal))) continue
     const isNewest = proposal.run.id === newestRun
     if (isNewest && reports.length === 0) withoutReports.push(proposal)
-    else if (isNewest && isInOutbox(deps, proposal)) delivered.push(proposal)
+    else if (isNewest && isInOutbox(proposal)) delivered.push(proposal)
     else if (reports.length > 0 && (await isDelivered(deps, sender, proposal))) delivered.push(proposal)
   }
   let shortfall: Error | undefined
@@ -54,10 +54,11 @@ export async function findNextState(
 }
 
 /** A call in the outbox may have been signed again by a run that left no state, so its state counts whatever the chain says of it. */
-function isInOutbox({ catalogue }: RuntimeDeps, { prepared, policy, bundle, outcome, signedAct: { act } }: ReplayedProposal): boolean {
-  if (prepared.queue && !policy.awaitsRecordedCalls) return true
-  const writes = 'terms' in act ? writePoliciesOf(policyOfVersion(catalogue, { bundle, terms: act.terms }), ...outcome.reports) : []
-  return writes.some(({ reason, isFeed }) => isOutboxCall(reason) || (prepared.queue && reason === 'queued' && !isFeed))
+function isInOutbox({ prepared, policy, outcome }: ReplayedProposal): boolean {
+  if (prepared.queue && policy.hasOutbox) return true
+  return writePoliciesOf(policy, ...outcome.reports).some(
+    ({ reason, isFeed }) => isOutboxCall(reason) || (prepared.queue && reason === 'queued' && !isFeed),
+  )
 }
 
 /** Whether the database knows how a run ended, or has what `startingState` needs to find out. */

@@ -13,7 +13,7 @@ import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import type { RuntimeDeps } from '../deps'
-import { policyOfVersion, supportOf } from '../runs/policy'
+import { policyOfVersion } from '../runs/policy'
 import { resolveTargets } from '../runs/targets'
 import { isOwnersAct, isSameState } from './verify-recalled'
 
@@ -22,7 +22,6 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
   bundle: Bundle
   agreement: Agreement
   outcome: TailResult
-  /** Nodes do not keep `pendingWrites`, so this is the stricter policy of older nodes. */
   policy: DeliveryPolicy
 }
 
@@ -100,6 +99,6 @@ export async function replayProposal(
     bundle,
     agreement,
     outcome,
-    policy: policyOfVersion(catalogue, { bundle, terms }, supportOf(prepared)),
+    policy: policyOfVersion(catalogue, { bundle, terms }),
   }
 }

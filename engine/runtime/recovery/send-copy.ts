@@ -1,7 +1,6 @@
 import type { Hex } from 'viem'
 import { canonicalJson, Fault } from '../../../bricks/kit'
 import type { DeploymentRecallTask, RecalledDeployment, RecalledProposal, StateProof } from '../../interfaces'
-import { STATE_COPIES_FEATURE } from '../../protocol/deploy/node-features'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { RuntimeDeps } from '../deps'
@@ -23,7 +22,7 @@ const RECENT_RUNS = 20
  * that true, because a quorum of nodes records it.
  * @throws {Fault} the node’s refusal, `worker_silent`, `copy_incomplete`.
  */
-export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex; features: readonly string[] }): Promise<void> {
+export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex }): Promise<void> {
   const { store, nodes } = deps
   // The act is read first, so that the version is never older than it.
   const newestAct = await store.newestAct(id)
@@ -63,11 +62,11 @@ export async function sendCopy(deps: RuntimeDeps, id: Hex, node: { address: Hex;
   const lacksState = () => state !== null && !hasState(copy, state, loaded)
   const lacksAccounts = () =>
     Object.entries(accounts).some(([chain, one]) => canonicalJson(copy.accounts[chain] ?? null) !== canonicalJson(one))
-  if ((lacksState() || lacksAccounts()) && node.features.includes(STATE_COPIES_FEATURE) && !(await hasEarlierRunInProgress(deps, loaded)))
+  if ((lacksState() || lacksAccounts()) && !(await hasEarlierRunInProgress(deps, loaded)))
     copy = await send({ accounts, ...(state && lacksState() && { state }) })
   if (lacksState() || lacksAccounts())
     throw new Fault('copy_incomplete', `The node lacks the deployment’s ${lacksState() ? 'newest state' : 'Substrate account'}.`, {
-      remedy: 'It gets that with the next run. A node of version 0.3.0 or later usually needs no run.',
+      remedy: 'It gets that with the next run.',
     })
 }
 

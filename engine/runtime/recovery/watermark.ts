@@ -36,7 +36,7 @@ export const recalledWatermark = (answers: readonly RecalledDeployment[], f: num
     f,
   )
 
-/** Returns from when triggers may have been lost. Nodes before 0.4.0 know only their last run, and else the terms’ signature is the bound. */
+/** Returns from when triggers may have been lost. Without a watermark, the bound is the nodes’ last run, or else the terms’ signature. */
 export const lostSinceMs = (answers: readonly RecalledDeployment[], f: number, signedAct: MemberTask['signedAct']): number =>
   recalledWatermark(answers, f) ??
   (latestHonest(

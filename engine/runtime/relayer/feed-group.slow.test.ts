@@ -1,11 +1,9 @@
 import { createWalletClient, encodeFunctionData, type Hex, http, parseEther, parseGwei } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
-import { downgradeNode } from '../../adapters/nodes/ready-operators.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { feedAbi, feedGroupAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
-import { PENDING_WRITES_FEATURE } from '../../protocol/deploy/node-features'
 import { sealEvidence } from '../../protocol/record/evidence'
 import { encodeSettle } from '../../protocol/settle/encode'
 import { gasLimitFor, LEAST_GAS_MARGIN } from '../../protocol/settle/gas'
@@ -148,17 +146,14 @@ test('nothing is sent to a frozen group, and each lost value stays open until it
   expect([await answers(), await openFeeds()]).toEqual([[10, 80, 30], ['feed 2']])
 })
 
-test('a group of 20 fits Polygon’s fee cap at its peak fee as quoted, once a quorum of its nodes is upgraded', async () => {
+test('a group of 20 fits Polygon’s fee cap at its peak fee as quoted', async () => {
   const { deps } = suite.coordinator
   const { write } = await openGroup(graphOf(['a'], 19), { validityMs: 600_000 })
-  const upgrades = await Promise.all(OPERATORS.map(({ address }) => downgradeNode(deps.store, address, PENDING_WRITES_FEATURE)))
-  const before = await write({ a: 7 })
-  expect(before).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 3_030_000 } }] })
-  expect(await failedChecks(await evidenceOf(before.id))).toEqual([])
-
-  for (const upgrade of upgrades) await upgrade()
+  await write({ a: 7 })
   const simulate = vi.spyOn(chainOf(deps, CHAIN), 'simulate')
-  expect(await write({ a: 14 })).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 750_000 } }] })
+  const run = await write({ a: 14 })
+  expect(run).toMatchObject({ end: 'settled', settlements: [{ report: { deliveryGas: 750_000 } }] })
+  expect(await failedChecks(await evidenceOf(run.id))).toEqual([])
   const maxPriceWei = parseEther('1') / gasLimitFor((await simulate.mock.results.at(-1).value).gas, LEAST_GAS_MARGIN)
   expect(maxPriceWei).toBeGreaterThan(parseGwei('1030'))
   expect(Number(groupMaxGasPriceWei('eip155:137', { n: 4, feeds: 20 })) / Number(maxPriceWei)).toBeCloseTo(1, 1)

@@ -5,7 +5,6 @@ import { GAS_PER_FEED } from '../../protocol/attest/group-call'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { encodeStorageProbe, gasPerFeedFor } from '../../protocol/settle/feed-probe'
 import type { RuntimeDeps } from '../deps'
-import { availableSupport } from '../runs/node-presence'
 
 const MEASUREMENT_TTL_MS = 600_000
 /** Only a chain’s first measurement is awaited, and only this long, so that a slow chain does not delay a run’s other chains. */
@@ -27,16 +26,15 @@ export interface GroupGas {
   gasPerFeed: number
 }
 
-/** Decides the reserve of each of a deployment’s groups: what the chain’s storage prices require, or the max if its nodes are too old. */
+/** Decides the reserve of each of a deployment’s groups: what the chain’s storage prices require. */
 export async function planGroupGas(
-  deps: Pick<RuntimeDeps, 'store' | 'clock' | 'chains'>,
-  terms: Pick<DeploymentTerms, 'chains' | 'committee'>,
+  deps: Pick<RuntimeDeps, 'clock' | 'chains'>,
+  terms: Pick<DeploymentTerms, 'chains'>,
 ): Promise<GroupGas[]> {
   const chains = Object.entries(terms.chains ?? {}).flatMap(([id, { group }]) => (group ? (deps.chains.get(id) ?? []) : []))
-  const isSupported = chains.length > 0 && (await availableSupport(deps, terms)) === 'current'
   const plan = async (chain: Chain) => ({
     chain: chain.settings.id,
-    gasPerFeed: isSupported ? await readGasPerFeed(chain, deps.clock) : GAS_PER_FEED.max,
+    gasPerFeed: await readGasPerFeed(chain, deps.clock),
   })
   return Promise.all(chains.map(plan))
 }

@@ -27,8 +27,8 @@ describe.each([
   const delivery = { ...target, slot: 0, isFeed: false, observedAtMs, validUntilMs: observedAtMs + 120_000 }
   const fullNode = (result: string) => asFullNode(staticChain(HEAD, { eth_call: result, eth_getLogs: [] }), lag)
 
-  test.each([undefined, observedAtMs])('a full node gives a feed’s value as of %s', async (finalAtMs) => {
-    const feeds = await readerOn(fullNode(concat([ONE, pad('0x2a'), ONE, ONE, ONE]))).feeds(finalAtMs)
+  test('a full node gives a feed’s value', async () => {
+    const feeds = await readerOn(fullNode(concat([ONE, pad('0x2a'), ONE, ONE, ONE]))).feeds()
     expect(await feeds.value(target, 0)).toEqual({ amount: '42', updatedAtMs: 1_000 })
   })
 

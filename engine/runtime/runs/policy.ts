@@ -1,9 +1,7 @@
-import type { Prepared } from '../../interfaces'
 import { writeOfSlot } from '../../protocol/agree/due-rows'
 import type { SlotReport } from '../../protocol/attest/attestation'
 import { type DeliveryPolicy, deliveryPolicyOf, type WritePolicy } from '../../protocol/delivery/policy'
 import { type DeliveryRule, strictestRule } from '../../protocol/delivery/rules'
-import type { NodeSupport } from '../../protocol/deploy/node-features'
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import type { LoadedVersion, PreparedRun } from './load'
@@ -13,24 +11,26 @@ type Version = Pick<LoadedVersion, 'bundle' | 'terms'>
 const policies = new WeakMap<Version['bundle'], { terms: Version['terms']; catalogue: Catalogue; byRun: Map<string, DeliveryPolicy> }>()
 
 /** Returns a version’s delivery policy, through a cache. */
-export function policyOfVersion(catalogue: Catalogue, { bundle, terms }: Version, nodes: NodeSupport = 'current', isQueued?: boolean) {
+export function policyOfVersion(catalogue: Catalogue, { bundle, terms }: Version, isQueued?: boolean) {
   const known = policies.get(bundle)
   const cache =
     known?.terms === terms && known.catalogue === catalogue ? known : { terms, catalogue, byRun: new Map<string, DeliveryPolicy>() }
-  const key = `${nodes}/${isQueued}`
-  const policy = cache.byRun.get(key) ?? deliveryPolicyOf({ content: bundle.content, terms, nodes, isQueued }, catalogue)
+  const key = String(isQueued)
+  const policy = cache.byRun.get(key) ?? deliveryPolicyOf({ content: bundle.content, terms, isQueued }, catalogue)
   cache.byRun.set(key, policy)
   policies.set(bundle, cache)
   return policy
 }
 
-/** Returns what a run’s nodes supported when it was prepared. The run keeps those rules, even if nodes are upgraded before it ends. */
-export const supportOf = ({ pendingWrites, queue }: Pick<Prepared, 'pendingWrites' | 'queue'>): NodeSupport =>
-  pendingWrites ? 'current' : queue ? 'queues' : 'earlier'
-
 /** Returns the delivery policy that a run follows. */
-export const policyOfRun = (catalogue: Catalogue, loaded: PreparedRun): DeliveryPolicy =>
-  policyOfVersion(catalogue, loaded, supportOf(loaded.run.prepared), RUN_KINDS[loaded.run.kind].isQueued)
+export function policyOfRun(catalogue: Catalogue, loaded: PreparedRun): DeliveryPolicy {
+  const { kind, prepared } = loaded.run
+  const policy = policyOfVersion(catalogue, loaded, RUN_KINDS[kind].isQueued)
+  if (prepared.pendingWrites || policy.state === 'none' || policy.hasOutbox) return policy
+  // A stored run without `pendingWrites` was signed without storing its state. No run may start before it is final, or a call could repeat.
+  const writes = policy.writes.map((write): WritePolicy => ({ ...write, nextRunAfter: 'final', stateStoredAt: 'final' }))
+  return { ...policy, writes }
+}
 
 type Placed = Pick<SlotReport, 'slot' | 'feeds'>
 

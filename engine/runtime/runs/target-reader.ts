@@ -9,7 +9,7 @@ import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
 import { expiresOnTime, hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
-import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef, readAtOrAfter } from './evm-delivery'
+import { isDeliveredBy, isDeliveredOnEvm, nullIfReverted, type RunRef } from './evm-delivery'
 import { compareMarkedCall } from './history/compare-marked-call'
 import { wasMarked } from './history/past-marks'
 import { type CallComparison, compareEvmCall, type SignedCall } from './results/compare-call'
@@ -24,8 +24,8 @@ export interface FeedReader {
 
 /** The read-only part of a `Destination`, which committee members use too. It reads what has been written to one chain. */
 export interface TargetReader {
-  /** Reads feeds in the latest block, or in the newest final block at or before `finalAtMs`. If that is pruned, a later one is read. */
-  feeds(finalAtMs?: number): Promise<FeedReader>
+  /** Reads feeds in the latest block. */
+  feeds(): Promise<FeedReader>
   /** Whether a report has reached its receiver as of the latest block. */
   isDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
   /** Whether a report has reached its receiver in a final block. */
@@ -58,12 +58,8 @@ export function targetReaderOf(
 }
 
 const evmReader = (chain: Chain): TargetReader => ({
-  async feeds(finalAtMs) {
-    const block = finalAtMs === undefined ? undefined : await chain.finalAt(finalAtMs)
-    async function read(to: Hex, data: Hex) {
-      const callAt = (at?: Parameters<Chain['call']>[1]) => chain.call({ to, data }, at).catch(nullIfReverted)
-      return block ? (await readAtOrAfter(chain, block, callAt)).value : callAt()
-    }
+  async feeds() {
+    const read = (to: Hex, data: Hex) => chain.call({ to, data }).catch(nullIfReverted)
     async function readRound(to: Hex) {
       const call = { abi: phatFeedAbi, functionName: 'latestRoundData' } as const
       // `latestRoundData` reverts on a feed that has no round yet.
@@ -115,8 +111,8 @@ function substrateReader(chain: SubstrateChain): TargetReader {
   }
 
   return {
-    async feeds(finalAtMs) {
-      const block = await (finalAtMs === undefined ? chain.head() : chain.finalAt(finalAtMs).catch(finalIfPruned))
+    async feeds() {
+      const block = await chain.head()
       const readAt = async ({ anchor, receiver }: ResolvedTarget, { hash }: SubstrateBlock) => {
         // The coordinator names the collection, and could name one of its own.
         if ((await readCollectionOwner(chain, parseReceiver(receiver).collection, hash)) !== anchor) return null

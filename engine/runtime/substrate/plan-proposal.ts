@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { SettlementRecord, SubstrateAccountRecord } from '../../interfaces'
 import { withDecimalStrings } from '../../protocol/attest/families'
 import { operatorsOf } from '../../protocol/deploy/terms'
-import { type AccountState, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
+import { type AccountState, lastBlockAt, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
 import { multisigAccount } from '../../protocol/polkadot/accounts'
 import { isAfterMark } from '../../protocol/polkadot/feed-value'
 import { deliveryCallEndMs, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
@@ -16,7 +16,6 @@ import { givesWay, isCall } from './backlog'
 import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
 import { mayStillExecute } from './may-still-execute'
-import { planLastBlock } from './plan-last-block'
 import { abandon, recordMarkedRun } from './settlements'
 import type { ChainView } from './view'
 
@@ -136,7 +135,7 @@ async function planHandover({ view, record, account, state }: AccountContext, ne
   const isHandedOver = holders?.committee === multisigAccount(keysOf(next), record.deploymentId) && holders.controller === controller
   if (isHandedOver && state.counter !== null) return undefined
   const outgoing = await findHolder(view, record, holders?.committee, next)
-  const lastBlock = await planLastBlock(view, outgoing, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
+  const lastBlock = await lastBlockAt(view.chain, view.final, deps.clock.nowMs() + HANDOVER_CALL_LIFE_MS)
   const intent = { kind: 'handover', account, counter: state.counter, lastBlock, nextKeys: keysOf(next) } as const
   const acceptances = operatorsOf(loaded.terms) ? await collectAcceptances(deps, loaded) : []
   return { ...planOf(view, intent, outgoing, loaded.version.n), next, acceptances }
@@ -187,7 +186,7 @@ async function planDelivery(
     payload,
     signatures: attestations.filter((one) => one.slot === slot).map(({ signature }) => signature),
   }))
-  const lastBlock = await planLastBlock(view, committee, deliveryCallEndMs(final.timeMs, first.validUntilMs))
+  const lastBlock = await lastBlockAt(view.chain, final, deliveryCallEndMs(final.timeMs, first.validUntilMs))
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
 }

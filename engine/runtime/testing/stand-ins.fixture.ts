@@ -15,11 +15,6 @@ export const OPERATOR_TERMS = {
 
 export const SIMULATED_TERMS = { committee: { n: 4 } }
 
-/** A store in which the first `count` operators of `OPERATOR_TERMS` have a feature. */
-export const nodesWith = ({ name }: { name: string }, count: number) => ({
-  operator: async (address: string) => ({ about: { features: Number(address) <= count ? [name] : [] } }),
-})
-
 /** Returns a promise’s value, or the code of its fault. */
 export const resultOrCode = <T>(promise: Promise<T>): Promise<T | string> =>
   promise.catch((error: unknown) => {

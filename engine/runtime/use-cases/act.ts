@@ -5,7 +5,6 @@ import type { SignedAct } from '../../protocol/deploy/act'
 import { actMessage } from '../../protocol/deploy/message'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, admitAct, checkName, commitAct, notRunning, requireAuthorized } from './admit-act'
-import { checkCatchUp } from './checks/check-catch-up'
 import { checkRunLimit, startManualRun } from './manual-run'
 import { releaseValues } from './releases/release-values'
 import { retryCall } from './retry-call'
@@ -39,7 +38,6 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   const { id, name, stakePha, version } = seen
   checkName(ownerAct, name)
   const next = stateAfter(ownerAct.action, seen)
-  await checkCatchUp(deps, ownerAct, seen)
   const atMs = deps.clock.nowMs()
   const isApplied = await commitAct(deps, {
     signed,

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord } from '../../interfaces'
 import { stoppedByAdmin } from '../runs/admin-stop'
 import { type ActDeps, notRunning } from './admit-act'
-import { missesEvents } from './checks/check-catch-up'
+import { missesEvents } from './checks/misses-events'
 import { nextDue } from './version-start'
 
 /** An admin’s command for a deployment. */

@@ -5,8 +5,7 @@ import { authorize } from '../../protocol/deploy/approvers/authorize'
 import { formerOwnerOf } from '../../protocol/deploy/approvers/key-changes'
 import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
 import { DEFAULT_STAKE_PHA } from '../../protocol/schedule/stake'
-import { missesEvents } from './checks/check-catch-up'
-import { checkSignatureSupport } from './checks/check-signature-support'
+import { missesEvents } from './checks/misses-events'
 import type { DeploymentCache } from './deployment-cache'
 import type { CaseDeps } from './deps'
 import type { RunRateLimiter } from './limits/run-rate-limit'
@@ -21,7 +20,6 @@ export type ActDeps = CaseDeps & { known: DeploymentCache; runs: RunRateLimiter;
 export async function admitAct(deps: CaseDeps, signed: SignedAct, life: Pick<ActContext, 'lifeMs'> = {}): Promise<SignedAct> {
   const { id } = await deps.instance()
   await verifyAct(signed, { instance: id, nowMs: deps.clock.nowMs(), recover: deps.recover, ...life })
-  await checkSignatureSupport(deps, signed)
   return signed
 }
 

@@ -24,7 +24,6 @@ import { checkKeyChange } from './checks/check-key-change'
 import { checkOperators } from './checks/check-operators'
 import { checkPrivateHosts, type HostAllowlist } from './checks/check-reach'
 import { checkSecrets, resolveSeals } from './checks/check-secrets'
-import { findSignatureFeatures } from './checks/check-signature-support'
 import { checkTokenDecimals } from './checks/check-token-decimals'
 import type { CaseDeps } from './deps'
 import type { OperatorCases } from './operators'
@@ -92,8 +91,7 @@ export async function planDeploy(deps: DeployDeps, request: DeployRequest): Prom
   const seals = await resolveSeals(deps, { deployment: id, bundle, terms: act.terms, mayBeLost }, request.ciphertexts)
   const inherited = before && formerOwnerOf(act) ? await inheritSecrets(deps, before, act, bundle) : []
   await checkSecrets(deps, bundle, act, inherited)
-  const signatureFeatures = await findSignatureFeatures(deps, request.signed)
-  await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms, signatureFeatures)
+  await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 
   const nowMs = deps.clock.nowMs()
   const version = (before?.version ?? 0) + 1

@@ -4,7 +4,7 @@ import packageJson from '../../../package.json' with { type: 'json' }
 import type { OperatorRuns } from '../../adapters/prisma/store'
 import type { OpenPool, OperatorRecord, PoolSnapshot, StoredOperator } from '../../interfaces'
 import { type Operator, operatorSchema } from '../../protocol/deploy/act'
-import { canRecover, isOlderVersion } from '../../protocol/deploy/node-features'
+import { isOlderVersion } from '../../protocol/deploy/node-release'
 import type { EnclaveClaim } from '../../protocol/enclave/claim'
 import { isOnline, type OperatorUptime, operatorUptime } from '../../protocol/health/operator-uptime'
 import type { CaseDeps } from './deps'
@@ -19,7 +19,6 @@ export interface OperatorView extends OperatorRecord {
   isOnline: boolean
   /** Whether its node’s version is older than the installation’s. */
   isBehind?: boolean
-  canRecover?: boolean
 }
 
 /** An operator with its track record, and the live deployments that need it. */
@@ -71,10 +70,7 @@ export function manageOperators({ store, clock }: OperatorDeps): ManagedOperator
   const viewOf = ({ firstSeenMs: _, ...operator }: StoredOperator): OperatorView => ({
     ...operator,
     isOnline: isOnline(operator, clock.nowMs()),
-    ...(operator.about && {
-      isBehind: isOlderVersion(operator.about.program, packageJson.version),
-      canRecover: canRecover(operator.about),
-    }),
+    ...(operator.about && { isBehind: isOlderVersion(operator.about.program, packageJson.version) }),
   })
   async function find(address: Hex): Promise<StoredOperator> {
     const operator = await store.operator(address)

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
-import { UNPAID_CALLS } from '../../protocol/deploy/features'
-import { idOf, nodesWith, OPERATOR_TERMS, resultOrCode, SIMULATED_TERMS } from '../testing/stand-ins.fixture'
-import { checkUnpaidSupport, explainUnstartedRetry, requireSignatures, retryRunOf, slotFactsOf } from './retry-call'
+import { idOf } from '../testing/stand-ins.fixture'
+import { explainUnstartedRetry, requireSignatures, retryRunOf, slotFactsOf } from './retry-call'
 
 const failed = (slot) => [{ type: 'settlement.failed', data: { slot, code: 'call_differs' } }]
 
@@ -12,15 +11,6 @@ test.each([
   ['a call that is declared unpaid', [], true, { unpaid: true, isSlotTaken: false }],
 ])('how the chain is asked about %s', (_, events, unpaid, facts) => {
   expect(slotFactsOf({ slot: 0, unpaid }, events)).toEqual(facts)
-})
-
-test.each([
-  ['an unpaid call on simulated workers', true, SIMULATED_TERMS, 0, undefined],
-  ['an unpaid call with three nodes that can sign it', true, OPERATOR_TERMS, 3, undefined],
-  ['an unpaid call with two', true, OPERATOR_TERMS, 2, 'retry_refused'],
-  ['a lost call with older nodes', undefined, OPERATOR_TERMS, 2, undefined],
-])('the refusal of %s', async (_, unpaid, terms, nodes, code) => {
-  expect(await resultOrCode(checkUnpaidSupport({ store: nodesWith(UNPAID_CALLS, nodes) }, { terms }, { unpaid }))).toBe(code)
 })
 
 test.each([

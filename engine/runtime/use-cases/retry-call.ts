@@ -8,7 +8,6 @@ import { isRereading } from '../../protocol/attest/rereading'
 import { type RetryInput, requireRetryTarget, retryKey } from '../../protocol/attest/retry'
 import { retriesEvent, TRIGGER_SLOT } from '../../protocol/chain-watch/event-retry'
 import type { RetryAct, SignedAct } from '../../protocol/deploy/act'
-import { UNPAID_CALLS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
@@ -21,7 +20,6 @@ import { stoppedByAdmin } from '../runs/admin-stop'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion, type PreparedRun } from '../runs/load'
 import { isLost } from '../runs/lost-call'
 import { newRun, type RunStart } from '../runs/new-run'
-import { availableSupport, hasQuorumWith } from '../runs/node-presence'
 import { outcomeOf } from '../runs/outcome'
 import { policyOfVersion } from '../runs/policy'
 import { findRetryConflict } from '../runs/retry-conflict'
@@ -107,7 +105,6 @@ export async function planRetry(
     throw refused('The call has been delivered.', 'Do not repeat it. If the item does not close by itself, dismiss it.')
   }
   requireDeclaration(choice, act)
-  await checkUnpaidSupport(deps, newest, act)
   await checkRules(deps, input)
   return { triggerKey: retryKey(act), input: anyJson.parse(input) }
 }
@@ -122,12 +119,6 @@ function requireDeclaration(choice: RetryChoice, { unpaid }: RetryAct): void {
 export function slotFactsOf(act: RetryAct, events: readonly RunEvent[]): { unpaid: boolean; isSlotTaken: boolean } {
   const failure = foldFailedDeliveries(events).find(({ slot }) => slot === act.slot)
   return { unpaid: act.unpaid === true, isSlotTaken: isSlotTaken(failure) }
-}
-
-/** Refuses a call that is declared unpaid if too few nodes can sign it. @throws {Fault} `retry_refused`. */
-export async function checkUnpaidSupport(deps: ActDeps, { terms }: LoadedVersion, { unpaid }: RetryAct): Promise<void> {
-  if (unpaid && !(await hasQuorumWith(deps, terms, UNPAID_CALLS.name)))
-    throw refused('Too few of the operators’ nodes can sign a call that is declared unpaid.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
 /** A call can be signed again only once, so that is not spent on a batch that the Safe would refuse. */
@@ -189,8 +180,6 @@ async function checkVersion(deps: ActDeps, { bundle, terms, deployment }: Loaded
     throw refused('Simulated workers signed the call, and operators cannot verify their signatures.', BY_HAND)
   const distrust = explainUntrustedSigners(input, signersOfReport(input, deps.recover), { ...deployment, terms })
   if (distrust) throw refused(distrust, BY_HAND)
-  if ((await availableSupport(deps, terms)) === 'earlier')
-    throw refused('Too few of the operators’ nodes can sign a call again.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
 const HOW_TO_DECLARE = 'To do so, reload the page and choose Sign again, or add --unpaid.'

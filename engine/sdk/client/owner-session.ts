@@ -68,7 +68,7 @@ async function signIn(
     })
   const expiryMs = Math.ceil((nowMs + SESSION_MS) / MINUTE_MS) * MINUTE_MS
   // The text names only the site that this client calls, so that a server cannot obtain a text that names another. It names none for an
-  // installation that expects another site, or that is of 0.5.0 and reports none.
+  // installation that expects another site.
   const isSiteAccepted = origin !== undefined && typeof signInSite === 'string' && isSameSite(origin, signInSite)
   const text = { version, address, ...(isSiteAccepted && { site: { origin, issuedMs: nowMs } }) }
   const signed = await owner.sign(new TextEncoder().encode(`<Bytes>${signInText(text, instance, expiryMs)}</Bytes>`))

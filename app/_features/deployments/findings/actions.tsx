@@ -140,6 +140,7 @@ const ACTIONS: Readonly<Record<string, ActionOf>> = {
   messages_throttled: () => link(texts.messages, '?tab=runs#messages'),
   operators_offline: operators,
   committee_degraded: operators,
+  operator_outdated: operators,
   enclave_outdated: operators,
   value_held: release,
   safe_short_of_funds: run,

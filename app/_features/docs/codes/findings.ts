@@ -26,6 +26,7 @@ export const findingCodes: CodeGroup = {
     ...entryOf('runs_failing', 'Runs do not succeed', 'The last runs ended as Failed, Refused or Partly settled.'),
     ...entryOf('messages_throttled', 'Messages exceed a rate limit', 'A valid webhook message was rejected in the last two minutes.'),
     ...entryOf('operators_offline', 'Too few operators are online', 'The connected nodes do not make a quorum, so no run can succeed.'),
+    ...entryOf('operator_outdated', 'An operator’s node is too old', 'An installation serves nodes of its own and the previous release.'),
     ...entryOf('safe_allowance_differs', 'The allowance differs', 'The Safe has granted another allowance than the workflow sets.'),
     ...entryOf('database_failover', 'The database failed over', 'A standby was promoted, and may lack the primary’s last commits.'),
     ...entryOf('check_failed', 'A health check failed', 'The check threw an error or timed out, so a fault could go unnoticed.'),

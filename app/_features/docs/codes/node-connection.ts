@@ -42,12 +42,12 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   node_instance_mismatch: {
     title: 'The node serves another installation',
     cause: 'The URL that the node connects to now leads to a different installation than before.',
-    remedy: 'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
+    remedy: 'Check --at. The node then connects as a guest, so that owners can recover their deployments.',
   },
   node_protocol_unsupported: {
-    title: 'The node’s protocol version is not supported',
+    title: 'The node’s version is not supported',
     cause:
-      'The versions of the node and the installation are too far apart. An installation supports its own version of the node protocol and the one before.',
+      'The versions of the node and the installation are too far apart. An installation serves nodes of its own release and of the previous one.',
     remedy: 'Upgrade the older of the two. Upgrade an installation before its nodes.',
   },
   node_request_invalid: {
@@ -71,17 +71,6 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
     cause: 'The answer does not match the schema of its task. The run goes on as if that member had refused.',
     remedy: 'Ask the operator to run an unmodified node of the installation’s version.',
   },
-  node_cannot_recover: {
-    title: 'A node cannot recover deployments',
-    cause:
-      'The node’s version is too old to keep a copy of its deployments. A deployment survives the loss of its installation only if enough of its nodes (a quorum) have such a copy.',
-    remedy: 'Ask the operator to upgrade. The node gets its deployments when it reconnects.',
-  },
-  node_host_rules: {
-    title: 'A node’s results depend on its version of Node.js',
-    cause: 'Releases before 0.4.0 take their rules for URLs, text encodings, Unicode and time zones from Node.js.',
-    remedy: 'Ask the operator to upgrade Phat Bricks.',
-  },
   tzdata_differs: {
     title: 'Nodes have different time zone data',
     cause: 'The workflow uses a time zone, and its nodes and the installation run releases with different versions of the rules.',
@@ -90,8 +79,8 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   copy_incomplete: {
     title: 'A node’s copy of a deployment is incomplete',
     cause:
-      'The node keeps a copy of the deployment for recovery, but that copy lacks the workflow’s newest state or its Substrate account. Nodes before version 0.3.0 receive these only when the deployment runs.',
-    remedy: 'Let the deployment run once, or ask the operator to upgrade.',
+      'The node keeps a copy of the deployment for recovery, but that copy lacks the workflow’s newest state or its Substrate account.',
+    remedy: 'Let the deployment run once.',
   },
   handover_pending: {
     title: 'The operators do not control the targets yet',

@@ -399,7 +399,7 @@ export const ownerCodes: CodeGroup = {
     changeover_final: {
       title: 'The change to operators is permanent',
       cause:
-        'The new version replaces simulated workers with named operators. The deployment cannot return to simulated workers. The operators take over the workflow’s state if their nodes and the program that deploys are of version 0.5.0 or later.',
+        'The new version replaces simulated workers with named operators. The deployment cannot return to simulated workers. The operators take over the workflow’s state if the program that deploys asks for it.',
       remedy:
         'Deal with the open items first. If the warning says that the state is emptied, upgrade the nodes, or check that the workflow is safe without it: a Counter restarts, and Dedupe and Rate limit forget earlier runs.',
     },

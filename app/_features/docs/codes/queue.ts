@@ -38,7 +38,7 @@ export const queueCodes: CodeGroup = {
     message_late: {
       title: 'The message arrived after a newer one',
       cause:
-        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message, and behind Deviation its run is cancelled. The message cannot be ignored if the workflow also adds every message to a total in another feed, or if Deviation filtered the newer message out and this one has other work, such as a call. Nodes that run an earlier release cannot ignore it either.',
+        'The message arrived after a newer one, and could have overwritten a newer value. A feed normally ignores such a message, and behind Deviation its run is cancelled. The message cannot be ignored if the workflow also adds every message to a total in another feed, or if Deviation filtered the newer message out and this one has other work, such as a call.',
       remedy:
         'If the deployment’s page lists the message as an open item, ask the sender to send the content again as a new message, or dismiss it. To accept late messages, write the feed in a workflow of its own.',
     },
@@ -134,7 +134,7 @@ export const queueCodes: CodeGroup = {
     state_recovered: {
       title: 'Some calls of lost runs are unknown',
       cause:
-        'After a restore or a recovery, the nodes could not list all calls. Too few have answered yet, they ran a version before 0.4.0, the calls are older than their last 5,000, or the chain is a Substrate chain.',
+        'After a restore or a recovery, the nodes could not list all calls. Too few have answered yet, the calls are older than their last 5,000, or the chain is a Substrate chain.',
       remedy:
         'For the period of the missing runs, compare the messages that your senders sent with what is on the chain. Then dismiss the open item on the deployment’s page.',
     },

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { decodeFunctionResult, encodeFunctionData, parseAbi } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
-import { type Approvers, addressOf, awaitedApprovers, LEDGER_SIGNATURES, type OwnerKey, operatorsOf } from '@/engine/core'
+import { type Approvers, addressOf, awaitedApprovers, type OwnerKey } from '@/engine/core'
 import { installation } from '../../installation'
 import { approverLink } from '../proposal-view'
 import type { Version } from './terms-warnings'
@@ -34,8 +34,7 @@ export async function approverKeyWarnings(
     remedy: `Send ${list(links)}. For a multisig, name its signers instead.`,
     needsConfirmation: true,
   }
-  const ledgers = records.flatMap(({ key, isLedger }) => (isLedger ? addressOf(key) : []))
-  const others = await Promise.all([...awaited.map(contractWarnings), ledgerWarnings(terms, ledgers)])
+  const others = await Promise.all(awaited.map(contractWarnings))
   return [...others.flat(), ...(awaited.length > 0 ? [unconfirmed] : [])]
 }
 
@@ -73,19 +72,4 @@ async function readSafe(chain: Chain, to: OwnerKey) {
   const owners = decodeFunctionResult({ abi: SAFE_ABI, functionName: 'getOwners', data: await call('getOwners') })
   const threshold = decodeFunctionResult({ abi: SAFE_ABI, functionName: 'getThreshold', data: await call('getThreshold') })
   return threshold > 0 && threshold <= owners.length && owners.length <= MAX_NAMED_SIGNERS ? { owners, threshold } : undefined
-}
-
-async function ledgerWarnings(terms: Version['terms'], ledgers: readonly string[]): Promise<DeploymentWarning[]> {
-  if (ledgers.length === 0) return []
-  const upgraded = (await installation().listOperators()).filter(({ about }) => about?.features?.includes(LEDGER_SIGNATURES.name))
-  const outdated = (operatorsOf(terms) ?? []).filter(({ address }) => !upgraded.some((node) => node.address === address))
-  if (outdated.length === 0) return []
-  return [
-    {
-      code: 'ledger_unsupported',
-      message: `The nodes of ${list(outdated.map(({ name }) => name))} cannot verify the Ledger signatures of ${list(ledgers)}. Such an approval is refused unless a quorum of nodes can, and the other nodes stop serving the deployment after it.`,
-      remedy: 'Ask those operators to run Phat Bricks 0.4.0 or later.',
-      needsConfirmation: true,
-    },
-  ]
 }

@@ -12,6 +12,8 @@ const memberSchema = z.object({
   name: z.string(),
   /** When its node last polled. Null if it never has, or is no longer an operator of this installation. */
   seenMs: z.bigint().transform(Number).nullable(),
+  /** The version that its node last reported, if any. */
+  program: z.string().nullable(),
   /** In how many of the deployment’s newest runs it sent no observation in time, refused a task, or lacked a value that others had. */
   missedRuns: z.int(),
 })
@@ -43,7 +45,8 @@ export async function readCommitteeMembers(db: Database, runs: number): Promise<
           or exists (select from jsonb_each(r.judgements) judged
             where judged.value <> '[]' and not judged.value @> jsonb_build_array(jsonb_build_object('worker', asked.address)))
         group by 1, 2)
-      select c.id as deployment, m.address, m.name, o.seen_ms as "seenMs", coalesce(missed.runs, 0) as "missedRuns"
+      select c.id as deployment, m.address, m.name, o.seen_ms as "seenMs", o.about->>'program' as program,
+        coalesce(missed.runs, 0) as "missedRuns"
       from committee c cross join lateral jsonb_to_recordset(c.operators) as m(address text, name text)
       left join operator o on o.address = m.address
       left join missed on missed.id = c.id and missed.address = m.address

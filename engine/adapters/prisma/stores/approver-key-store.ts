@@ -12,8 +12,6 @@ export interface ApproverKeyRecord {
   linkId: string
   /** Whether the key has signed its confirmation or an approval. */
   isConfirmed: boolean
-  /** Whether that signature was a Ledger’s. */
-  isLedger: boolean
 }
 
 /** Stores which approvers’ keys are known to be able to sign. */
@@ -22,16 +20,15 @@ export interface ApproverKeyStore {
   ensureApproverKeys(keys: readonly Hex[]): Promise<ApproverKeyRecord[]>
   findApproverKey(linkId: string): Promise<ApproverKeyRecord | null>
   /** Stores a verified signature of a key. */
-  saveApproverSignature(signed: Approval, isLedger: boolean): Promise<void>
+  saveApproverSignature(signed: Approval): Promise<void>
   /** Returns some of the stored acts that list an approval by a key. An act may list invalid approvals beyond its threshold. */
   findActsApprovedBy(key: Hex): Promise<SignedAct[]>
 }
 
-const toRecord = ({ key, linkId, signature, isLedger }: ApproverKey): ApproverKeyRecord => ({
+const toRecord = ({ key, linkId, signature }: ApproverKey): ApproverKeyRecord => ({
   key: toHex(key),
   linkId,
   isConfirmed: signature !== null,
-  isLedger,
 })
 
 /** Implements `ApproverKeyStore` in Postgres. */
@@ -52,9 +49,9 @@ export function createApproverKeyStore(db: Database): ApproverKeyStore {
       const row = await db.approverKey.findUnique({ where: { linkId } })
       return row && toRecord(row)
     },
-    async saveApproverSignature({ key, signature }, isLedger) {
+    async saveApproverSignature({ key, signature }) {
       await insert([key])
-      await db.approverKey.updateMany({ where: { key }, data: { signature, isLedger } })
+      await db.approverKey.updateMany({ where: { key }, data: { signature } })
     },
     async findActsApprovedBy(key) {
       const listed = JSON.stringify([{ key }])

@@ -35,7 +35,7 @@ export type DeploymentCopies = z.output<typeof copiesSchema>
 /** Stores which nodes have confirmed that they keep which deployments. */
 export interface NodeCopyStore {
   /** Returns the operators whose nodes have polled since `sinceMs`, ordered by address. */
-  connectedNodes(sinceMs: number): Promise<{ address: Hex; revision: number; features: string[] }[]>
+  connectedNodes(sinceMs: number): Promise<{ address: Hex; revision: number }[]>
   /** Returns up to `limit` due copies for each of these operators. Changed deployments come before rechecks, and the newest first. */
   dueCopies(addresses: readonly Hex[], nowMs: number, limit: number): Promise<DueCopy[]>
   /** Stores a node’s answer, unless its operator has been removed. */
@@ -89,7 +89,7 @@ const STATUS_ACT_SQL = `select ${SIGNED_ACT_SQL} as signed from deployment d joi
     and a.owner_key = any(d.owner_key || array(select jsonb_path_query(d.key_changes, '$[*].act.owner') #>> '{}'))
   where d.id = $1 and a.action in ('pause', 'resume') and a.act->>'deployment' = d.id order by a.nonce desc limit 1`
 
-const CONNECTED_SQL = `select address, revision, coalesce(about->'features', '[]') as features from operator where seen_ms >= $1 order by address`
+const CONNECTED_SQL = `select address, revision from operator where seen_ms >= $1 order by address`
 
 /** Implements `NodeCopyStore` in Postgres. Each method is one statement. */
 export const createNodeCopyStore = (sql: Sql): NodeCopyStore => ({

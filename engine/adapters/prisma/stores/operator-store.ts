@@ -57,6 +57,8 @@ export interface OperatorStore extends NodeTaskStore, NodeCopyStore, EnclaveClai
     /** Whether the poll is the first of a connection. */
     isFirst?: boolean
   }): Promise<{ signedMs: number; checkpoint: string } | null>
+  /** Stores the description of a node that is too old to be served, so that findings can name its version. It does not count as seen. */
+  recordRefusedPoll(poll: { address: Hex; about: NodeAbout; signedMs: number }): Promise<void>
   /** Stores a node’s checkpoint, unless the stored one has a position that is at least as high. */
   saveCheckpoint(address: Hex, checkpoint: { position: number }): Promise<void>
   /** Returns the running and paused deployments whose newest terms name operators. */
@@ -166,6 +168,10 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
     const values = [address, JSON.stringify(about), signedMs, Math.round(atMs), maxGapMs, publicKey ?? null, isFirst]
     const [row] = await sql.ask<{ signed_ms: bigint; checkpoint: string }>('record_poll', POLL_SQL, values)
     return row ? { signedMs: Number(row.signed_ms), checkpoint: row.checkpoint } : null
+  },
+  async recordRefusedPoll({ address, about, signedMs }) {
+    const query = 'update operator set about = $2::jsonb, signed_ms = $3 where address = $1 and signed_ms < $3'
+    await sql.ask('record_refused_poll', query, [address, JSON.stringify(about), signedMs])
   },
   async saveCheckpoint(address, checkpoint) {
     await sql.ask('save_checkpoint', CHECKPOINT_SQL, [address, JSON.stringify(checkpoint), checkpoint.position])

@@ -29,8 +29,6 @@ export interface QueueStore {
   saveFeedMessages(deployment: Hex, messages: readonly FeedMessage[]): Promise<void>
   /** Returns the block number of the newest signed event, or null if there is none or its run has been pruned. */
   newestSentBlock(deployment: Hex): Promise<number | null>
-  /** Returns the newest queued run that has signed a report for a workflow with a feed and is not final, with its `sentMs`. */
-  lastPendingWrite(deployment: Hex): Promise<{ run: Hex; sentMs: number } | null>
   /** Returns the runs with a report that is on its way, or was mined since `sinceMs`. The run with the newest values comes first. */
   runsWithRecentWrites(deployment: Hex, sinceMs: number, limit: number, includesEnded: boolean): Promise<Hex[]>
   /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
@@ -112,15 +110,6 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
       [deployment],
     )
     return orNull(row?.block)
-  },
-  async lastPendingWrite(deployment) {
-    const [row] = await sql.ask<{ id: string; sentMs: bigint }>(
-      'last_pending_write',
-      `select id, sent_ms as "sentMs" from run where deployment_id = $1 and status = 'settling' and sent_ms is not null
-         and not has_only_effects_left(run) order by created_ms desc, number desc limit 1`,
-      [deployment],
-    )
-    return row ? { run: toHex(row.id), sentMs: Number(row.sentMs) } : null
   },
   async runsWithRecentWrites(deployment, sinceMs, limit, includesEnded) {
     const rows = await sql.ask<{ id: string }>(

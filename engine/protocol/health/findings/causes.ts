@@ -97,6 +97,11 @@ export const CAUSES = {
     'One more failure stops the deployment.',
     'Have missing operators check “phat node status”, or replace them while a quorum runs.',
   ),
+  operator_outdated: degraded(
+    atOnce('Every operator’s node is recent enough.'),
+    'The installation gives such a node no work.',
+    'Ask those operators to upgrade Phat Bricks, or deploy a version with other operators.',
+  ),
   enclave_outdated: degraded(
     atOnce('Every enclave is up to date.'),
     'Keys and secrets there may be exposed.',

@@ -78,7 +78,7 @@ test.each([
 
 test.each([
   ['failing', 'bricks_held group_moved group_frozen feed_not_moved safe_not_granted safe_allowance_differs'],
-  ['degraded', 'transaction_stuck transaction_cancelled committee_degraded enclave_outdated safe_too_wide source_gone'],
+  ['degraded', 'transaction_stuck transaction_cancelled committee_degraded operator_outdated enclave_outdated safe_too_wide source_gone'],
   ['degraded', 'sources_apart rate_above_limit events_skipped check_failed settings_lost'],
   ['healthy', 'bricks_changed workflow_outdated fork_gas_low answer_gas_low source_unchanged'],
 ])('a deployment is shown as %s after any of: %s', (shown, causes) => {

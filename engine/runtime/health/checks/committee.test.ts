@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
+import { OLDEST_NODE_RELEASE } from '../../../protocol/deploy/node-release'
 import { committeeCheck } from './committee'
 
 const NOW_MS = 1_000_000
 const [gone, restarting, silent] = [{ seenMs: NOW_MS - 90_001 }, { seenMs: NOW_MS - 90_000 }, { missedRuns: 3 }]
-const known = { previous: [{ harm: 'Known.' }] }
+const known = { previous: [{ cause: 'committee_degraded', harm: 'Known.' }] }
 
 test.each([
   ['four online', 4, [], {}, []],
@@ -31,4 +32,18 @@ test.each([
   const store = { committeeMembers: async () => members, saveOperatorCounts() {} }
   const [{ read }] = await committeeCheck.plan({ store, clock: { nowMs: () => NOW_MS } }, [{ id: 'one', failures, changedMs: NOW_MS - 1 }])
   expect(read(previous).map(({ harm, isEnding }) => (isEnding ? 'ending' : harm))).toEqual(harms)
+})
+
+test('a node that is too old is named with its version, and its finding does not prolong that of a missing member', async () => {
+  const members = ['0.5.0', OLDEST_NODE_RELEASE, null, OLDEST_NODE_RELEASE].map((program, at) => ({
+    deployment: 'one',
+    address: at,
+    name: `node${at}`,
+    seenMs: at === 0 ? restarting.seenMs : NOW_MS,
+    missedRuns: 0,
+    program,
+  }))
+  const store = { committeeMembers: async () => members, saveOperatorCounts() {} }
+  const [{ read }] = await committeeCheck.plan({ store, clock: { nowMs: () => NOW_MS } }, [{ id: 'one', failures: 1, changedMs: 0 }])
+  expect(read(read([]))).toMatchObject([{ cause: 'operator_outdated', detail: 'node0 runs 0.5.0.' }])
 })

@@ -1,5 +1,6 @@
 import type { CommitteeMember } from '../../../adapters/prisma/store'
 import { groupBy } from '../../../protocol/agree/group-by'
+import { isServedRelease, OLDEST_NODE_RELEASE } from '../../../protocol/deploy/node-release'
 import { quorumOf } from '../../../protocol/deploy/quorum'
 import type { Problem } from '../../../protocol/health/findings/finding'
 import { isOnline } from '../../../protocol/health/operator-uptime'
@@ -11,8 +12,9 @@ const MIN_MISSED_RUNS = 3
 const RESTART_MS = 90_000
 
 const missesRuns = ({ missedRuns }: CommitteeMember): boolean => missedRuns >= MIN_MISSED_RUNS
+const isDegraded = ({ cause }: Problem): boolean => cause === 'committee_degraded'
 
-/** Finds committees of operators that have no member to spare. */
+/** Finds committees of operators that have no member to spare, and nodes that the installation refuses as too old. */
 export const committeeCheck: Check = {
   name: 'committee',
   title: 'The operators',
@@ -29,14 +31,30 @@ export const committeeCheck: Check = {
       const { n, q } = quorumOf(committee.length)
       const missing = committee.filter((member) => !isOnline(member, nowMs) || missesRuns(member))
       const lasting = missing.filter((member) => missesRuns(member) || nowMs - (member.seenMs ?? changedMs) > RESTART_MS)
-      function read(previous: readonly Problem[]) {
+      function readMissing(previous: readonly Problem[]) {
         if ((previous.length > 0 ? missing : lasting).length >= Math.max(1, n - q)) return [describeMissing(n, q, missing, nowMs)]
         // A failed run, in which perhaps no member had a value, does not show that the committee has recovered.
         return failures ? previous.map((problem) => ({ ...problem, isEnding: true })) : []
       }
-      return { ids: [id], read }
+      return {
+        ids: [id],
+        read: (previous: readonly Problem[]) => [...readMissing(previous.filter(isDegraded)), ...findOutdated(committee)],
+      }
     })
   },
+}
+
+function findOutdated(committee: readonly CommitteeMember[]): Problem[] {
+  const outdated = committee.filter(({ program }) => program && !isServedRelease(program))
+  if (outdated.length === 0) return []
+  return [
+    {
+      cause: 'operator_outdated',
+      subject: '(outdated operators)',
+      message: `The installation refuses nodes that are older than ${OLDEST_NODE_RELEASE}.`,
+      detail: outdated.map(({ name, program }) => `${name} runs ${program}.`).join(' '),
+    },
+  ]
 }
 
 function describeMissing(n: number, q: number, missing: readonly CommitteeMember[], nowMs: number): Problem {

@@ -1,6 +1,4 @@
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { UNPAID_CALLS } from '../../../protocol/deploy/features'
-import { PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../../protocol/deploy/node-features'
 import { CHAIN, LOGGING, openQueue, pay, rowGraph } from '../../coordinator/queue.fixture'
 import { openQueueSuite } from '../../coordinator/queue-suite.fixture'
 import { chainOf } from '../../deps'
@@ -28,8 +26,7 @@ const graph = rowGraph(pay)
 delete graph.nodes[0].config.idAt
 delete graph.nodes[0].config.repeats
 
-const poll = (home: TestHome) =>
-  Promise.all(operators.map((one) => home.reconnect(one, [QUEUES_FEATURE, PENDING_WRITES_FEATURE, UNPAID_CALLS.name])))
+const poll = (home: TestHome) => Promise.all(operators.map((one) => home.reconnect(one)))
 
 async function open(backup?: TestBackup) {
   await base.pass(2_000)

@@ -84,5 +84,5 @@ function describeUnknownCalls(targets: readonly { chain: string }[], untilMs: nu
   if (targets.some(({ chain }) => familyOf(chain) === 'substrate'))
     return 'A Substrate chain shows only its last call, so it is unknown whether the earlier calls of the lost runs were delivered.'
   if (targets.length === 0 || untilMs === null) return undefined
-  return `Calls and failed messages from before ${formatTime(untilMs)} are unknown. A node keeps the last ${MAX_KEPT_CALLS.toLocaleString('en-US')} calls that it has signed with version 0.4.0 or later.`
+  return `Calls and failed messages from before ${formatTime(untilMs)} are unknown. A node keeps the last ${MAX_KEPT_CALLS.toLocaleString('en-US')} calls that it has signed.`
 }

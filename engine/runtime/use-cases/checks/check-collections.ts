@@ -7,7 +7,7 @@ type Deps = Pick<CaseDeps, 'substrateChains'>
 type Terms = Pick<DeploymentTerms, 'targets'>
 
 /** Returns the Substrate target chains that have no NFT pallet. A chain that does not respond is left out, and runs check it again. */
-export async function findCallOnlyChains({ substrateChains }: Deps, { targets }: Terms): Promise<string[]> {
+async function findCallOnlyChains({ substrateChains }: Deps, { targets }: Terms): Promise<string[]> {
   const ids = new Set(Object.values(targets).flatMap((list) => list.map(({ chain }) => chain)))
   const found = [...ids].map(async (id) => {
     const chain = substrateChains.get(id)

@@ -14,13 +14,11 @@ import { readerOf } from '../../../protocol/chain-watch/reader'
 import { refetch } from '../../../protocol/chain-watch/refetch'
 import type { PlannedWatch } from '../../../protocol/chain-watch/sighting'
 import type { RetryAct } from '../../../protocol/deploy/act'
-import { EVENT_RETRIES } from '../../../protocol/deploy/features'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { chainOfUrl } from '../../../protocol/observe/chain-reads'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { requestContractOf } from '../../../protocol/settle/answers/request-contract'
 import type { LoadedVersion } from '../../runs/load'
-import { hasQuorumWith } from '../../runs/node-presence'
 import { findEventConflict } from '../../runs/retry-conflict'
 import type { ActDeps } from '../admit-act'
 
@@ -59,8 +57,6 @@ export async function planEventRetry(
   const conflict = await findEventConflict(deps, newest, old)
   if (conflict) throw refused(conflict)
 
-  if (!(await hasQuorumWith(deps, terms, EVENT_RETRIES.name)))
-    throw refused('Too few of the operators’ nodes can retry an event.', 'Ask the operators to upgrade Phat Bricks.')
   // Operators have RPC nodes of their own, so only the run shows whether they have the state.
   if (!operatorsOf(terms) && (await isStillPruned(deps, trigger.watch, sighting, old.version === newest.version.n ? old : undefined)))
     throw refused(

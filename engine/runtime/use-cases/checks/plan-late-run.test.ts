@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { TRIGGER_SLOT } from '../../../protocol/chain-watch/event-retry'
-import { LATE_PAYDAYS } from '../../../protocol/deploy/features'
 import { catalogue } from '../../member/fake-deps.fixture'
 import { bundleOf, CONSTANT, CRON, PAY } from '../../member/task.fixture'
-import { nodesWith, OPERATOR_TERMS, SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
+import { SIMULATED_TERMS } from '../../testing/stand-ins.fixture'
 import { checkPayable, checkUnpaid, requireOpenPayday } from './plan-late-run'
 
 const ALLOWED = 'allowed'
@@ -44,11 +43,9 @@ test.each([
     'other jobs',
   ],
   ['whose run has signed a call without an id', { attestations: [{ slot: 0 }] }, 'a late run could repeat'],
-  ['on two nodes that can pay it', { nodes: 2 }, 'Too few'],
-  ['on three such nodes', { nodes: 3 }, ALLOWED],
-])('the late run of a payday %s', async (_, { payments = [rent], newest = payments, attestations = [], nodes }, expected) => {
-  const store = { ...nodesWith(LATE_PAYDAYS, nodes), attestations: async () => attestations }
-  const version = { bundle, terms: nodes ? OPERATOR_TERMS : SIMULATED_TERMS, payments: newest }
+])('the late run of a payday %s', async (_, { payments = [rent], newest = payments, attestations = [] }, expected) => {
+  const store = { attestations: async () => attestations }
+  const version = { bundle, terms: SIMULATED_TERMS, payments: newest }
   expect(await verdictOf(() => checkPayable({ store, catalogue }, { run: { id: 'run' }, payments }, version))).toContain(expected)
 })
 

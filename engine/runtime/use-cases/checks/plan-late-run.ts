@@ -1,7 +1,6 @@
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { RunRecord } from '../../../interfaces'
 import { nextAttemptKey, TRIGGER_SLOT } from '../../../protocol/chain-watch/event-retry'
-import { LATE_PAYDAYS } from '../../../protocol/deploy/features'
 import type { PaydayAct } from '../../../protocol/paydays/late-run'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
@@ -10,7 +9,6 @@ import { PAY_BY_HAND } from '../../paydays/payday-item'
 import { readPayment } from '../../paydays/read-payment'
 import { requireTrigger } from '../../runs/bundle-start'
 import type { LoadedVersion } from '../../runs/load'
-import { hasQuorumWith } from '../../runs/node-presence'
 import type { ActDeps } from '../admit-act'
 
 type ItemState = Awaited<ReturnType<ActDeps['store']['itemState']>>
@@ -47,14 +45,12 @@ export function requireOpenPayday(act: PaydayAct, item: ItemState, payday: Loade
 
 /** Checks that the `newest` version makes a payday’s payments, and that it and its nodes may do so late. @throws {Fault} `retry_refused`. */
 export async function checkPayable(deps: ActDeps, payday: LoadedPayday, newest: LoadedVersion & { payments: Payment[] }): Promise<void> {
-  const { payments, terms } = newest
+  const { payments } = newest
   const isStillMade = (old: Payment) => payments.some((one) => isSamePayment(old, one))
   if (payments.length !== payday.payments.length || !payday.payments.every(isStillMade))
     throw refused('The deployment’s newest version pays other jobs, or under other ids, than were due then.')
   const obstacle = await explainUnpayable(deps, { ...payday, ...newest })
   if (obstacle) throw refused(obstacle)
-  if (!(await hasQuorumWith(deps, terms, LATE_PAYDAYS.name)))
-    throw refused('Too few of the operators’ nodes can pay a missed payday.', 'Ask the operators to upgrade Phat Bricks.')
 }
 
 /** Checks that the chain shows something to pay, and nothing that a late run would repeat. @throws {Fault} `retry_refused`, `retry_too_early`. */

@@ -1,8 +1,6 @@
 import { Fault } from '../../../../bricks/kit'
 import type { RunRecord } from '../../../interfaces'
 import type { RetryAct } from '../../../protocol/deploy/act'
-import { REREADINGS } from '../../../protocol/deploy/features'
-import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { actKey, triggerOf } from '../../../protocol/schedule/due'
 import { requireTrigger } from '../../runs/bundle-start'
 import type { LoadedVersion } from '../../runs/load'
@@ -16,7 +14,7 @@ const refused = (message: string, remedy: string): Fault => new Fault('retry_ref
  */
 export async function planRereading(
   { store, catalogue }: CaseDeps,
-  { bundle, terms }: LoadedVersion,
+  { bundle }: LoadedVersion,
   act: RetryAct,
   atMs: number,
 ): Promise<Pick<RunRecord, 'triggerKey' | 'input'>> {
@@ -25,11 +23,5 @@ export async function planRereading(
   if (!item || (item.closedAs !== null && item.closedAs !== 'superseded'))
     throw refused('The run has no open item in that slot.', 'Reload the deployment’s open items.')
   if (!item.canRetry) throw refused('This item cannot be retried.', item.remedy)
-  const nodes = await Promise.all((operatorsOf(terms) ?? []).map(({ address }) => store.operator(address)))
-  if (nodes.length > 0 && nodes.filter((node) => node?.about?.features?.includes(REREADINGS.name)).length < quorumOfTerms(terms).q)
-    throw refused(
-      'The source must be read again, and too few of the operators’ nodes can do that in a retry.',
-      'Choose Run now or use “phat deployments run”, which pays the same with any nodes.',
-    )
   return { triggerKey: actKey(act.nonce), input: requireTrigger(triggerOf(bundle.content, catalogue, act.deployment)).input(atMs) }
 }

@@ -21,7 +21,7 @@ export interface ApproverKeyCases {
 /** Marks a key as confirmed if it has signed the text, and returns whether it has. */
 export async function confirmIfSigned({ store }: StoreDeps, text: string, signed: Approval): Promise<boolean> {
   const kind = await approverKeyKind(text, signed)
-  if (kind) await store.saveApproverSignature(signed, kind === 'ledger')
+  if (kind) await store.saveApproverSignature(signed)
   return kind !== undefined
 }
 

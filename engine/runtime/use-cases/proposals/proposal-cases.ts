@@ -3,7 +3,6 @@ import type { NodeStatements } from '../../../protocol/attest/version-statement'
 import type { Approval } from '../../../protocol/deploy/act'
 import { approvalMessage } from '../../../protocol/deploy/approvers/approval'
 import { listUnapprovedActions } from '../../alerts/unapproved-actions'
-import { checkSignatureSupport } from '../checks/check-signature-support'
 import {
   type ApplyAct,
   applyIfApproved,
@@ -72,8 +71,6 @@ export function createProposalCases(deps: StatementDeps & ProposalDeps, apply: A
       const record = await requireProposal(deps, id)
       await verifyApproval(record, approval)
       await confirmIfSigned(deps, approvalMessage(record.signed.act), approval)
-      // An approval that the nodes would refuse is not stored, so that the other approvers can still reach the threshold.
-      await checkSignatureSupport(deps, { ...record.signed, approvals: [approval] }, (await loadContent(deps, id)).termsAct)
       await enqueue(id, async () => {
         await storeApproval(deps, id, approval, onStep)
         await applyIfApproved(deps, id, apply, onStep)

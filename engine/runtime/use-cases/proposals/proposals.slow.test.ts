@@ -246,16 +246,8 @@ test('catching up is part of what the owner and the approvers sign, and needs a 
   const plain = await sign({ action: 'resume', text })
   expect(await codeOf(engine.propose({ signed: { ...plain, act: { ...plain.act, catchUp: true } }, proposer: null }))).toBe('act_altered')
 
-  async function downgrade({ address }) {
-    const { about } = await store.operator(address)
-    await store.recordPoll({ address, about: { ...about, features: ['queues'] }, signedMs: Date.now(), atMs: Date.now(), maxGapMs: 0 })
-  }
-  await downgrade(operators[0])
   expect(await approveFully(await proposeAct('resume', { text, catchUp: true }))).toMatchObject({ status: 'applied' })
   expect((await store.newestAct(id)).act).toMatchObject({ catchUp: true })
-  await engine.act(await sign({ action: 'pause' }))
-  await downgrade(operators[1])
-  await expect(proposeAct('resume', { text, catchUp: true })).rejects.toThrow('too old to catch up')
 })
 
 test('a form’s value reaches the chain only as the owner and the approvers signed it', async () => {

@@ -12,7 +12,6 @@ import { mayOverdraw } from '../../../protocol/schedule/stake'
 import { loadVersion } from '../../runs/load'
 import { stateAfter } from '../act'
 import { actOvertakenFault, actReplayedFault, admitAct, checkName, requireOwn, stakeShortFault } from '../admit-act'
-import { checkCatchUp } from '../checks/check-catch-up'
 import { type DeployDeps, type DeployRequest, planDeploy } from '../deploy'
 import { requireManualStart } from '../manual-run'
 import type { RecoveryCases } from '../recovery/recovery-cases'
@@ -118,7 +117,6 @@ async function checkProposed(deps: ProposalDeps, { signed, version, recovery }: 
   const { id, name, keyChanges } = deployment
   const approvers = requireApprovers(approversOf(keyChanges), formerOwnerOf(act) !== undefined)
   if (act.nonce < ((await store.newestAct(id))?.act.nonce ?? -1)) throw actOvertakenFault()
-  await checkCatchUp(deps, act, deployment)
   const { signedAct } = (await loadVersion(deps, id, deployment.version)).version
   const checked = { deployment: id, name, approvers, baseVersion: deployment.version, termsAct: signedAct, keyChanges }
   if (act.action === 'upgrade') {

@@ -19,7 +19,6 @@ import { stoppedByAdmin } from '../../runs/admin-stop'
 import { type ActDeps, checkName, commitAct, ownStakeIn, stakeShortFault } from '../admit-act'
 import { checkAnchors, checkSubstrateTerms } from '../checks/check-contracts'
 import { checkSecrets } from '../checks/check-secrets'
-import { checkSignatureSupport } from '../checks/check-signature-support'
 import { checkTerms } from '../deploy'
 import type { CaseDeps } from '../deps'
 import { findLostState } from './find-lost-state'
@@ -73,7 +72,6 @@ export async function applyTransfer(
   const { id, name, terms, signedAct } = offer
   checkSignedTransfer(plan, signed)
   await authorize(signed, deployment)
-  await checkSignatureSupport(deps, signed, signedAct)
   await checkTransfer(deps, plan)
   const accounts = await verifyAccounts(deps, plan)
 

@@ -2,7 +2,6 @@ import pg from 'pg'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { Fault } from '../../../../bricks/kit'
-import { CALL_ONLY_CHAINS_FEATURE } from '../../../protocol/deploy/node-features'
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
 import { counterGraph, runOnce, upgradeTo } from '../../member/counter.fixture'
 import type { NodeHost } from '../../member/deps'
@@ -39,8 +38,8 @@ const deploy = () => deployGraph(home.installation, counterGraph(base), 4, secon
 const recoveryOf = async (id: Hex) => (await home.installation.engine.recoverability([id])).get(id)
 const copiesOf = async (id: Hex) => (await recoveryOf(id)).nodes.map(({ copy }) => copy).sort()
 
-async function connectAll(features?: string[]) {
-  for (const operator of operators) await home.reconnect(operator, features)
+async function connectAll() {
+  for (const operator of operators) await home.reconnect(operator)
 }
 
 function restart(operator: TestOperator, change: Partial<NodeHost> = {}) {
@@ -68,12 +67,15 @@ async function recoverAndRun(id: Hex): Promise<number> {
 
 test('the loop sends deployments that have never run, also to a node that connects later, and they are then recovered', async () => {
   const ids = [await deploy(), await deploy(), await deploy(), await deploy(), await deploy()]
-  await connectAll([])
+  for (const { name, address } of operators.slice(0, 2)) {
+    await home.deps.store.deleteOperator(address)
+    await home.deps.store.saveOperator({ name, address, source: 'added' }, 1)
+  }
   for (const operator of operators.slice(2)) await home.reconnect(operator)
   const loop = startCopyLoop(home.deps)
   onTestFinished(loop.stop)
-  for (const id of ids) await expect.poll(() => copiesOf(id)).toEqual(['confirmed', 'confirmed', 'outdated', 'outdated'])
-  expect(await recoveryOf(ids[0])).toMatchObject({ state: 'unrecoverable', problems: [{ code: 'node_cannot_recover' }] })
+  for (const id of ids) await expect.poll(() => copiesOf(id)).toEqual(['confirmed', 'confirmed', 'offline', 'offline'])
+  expect(await recoveryOf(ids[0])).toMatchObject({ state: 'unrecoverable', problems: [{ code: 'operator_not_ready' }] })
   await home.reconnect(first)
   loop.kick()
   for (const id of ids) await expect.poll(() => recoveryOf(id)).toMatchObject({ state: 'recoverable' })
@@ -123,18 +125,15 @@ test('nodes that refuse or do not answer are named with their reason, and are as
   const due = async (afterMs: number) => (await home.deps.store.dueCopies([first.address], base.clock.nowMs() + afterMs, 9)).length
   expect([await due(0), await due(60_000)]).toEqual([0, 1])
   const retries = await home.deps.store.dueCopies([second.address], base.clock.nowMs() + 60_000, 9)
-  await sendCopies(home.deps, { address: second.address, revision: 0, features: [] }, retries)
+  await sendCopies(home.deps, { address: second.address, revision: 0 }, retries)
   const dueAgain = async (afterMs: number) => (await home.deps.store.dueCopies([second.address], base.clock.nowMs() + afterMs, 9)).length
   expect([await dueAgain(60_000), await dueAgain(90_000)]).toEqual([0, 1])
 })
 
-test('nodes that ran a deployment before they kept any get its state without another run, if their version takes it', async () => {
+test('nodes that ran a deployment before they kept any get its state without another run', async () => {
   const id = await deploy()
   for (const _ of [1, 2]) await runOnce(home, id)
   await forget(id, operators, ['recovery_record'])
-  await connectAll([CALL_ONLY_CHAINS_FEATURE])
-  await home.sendCopies()
-  expect(await recoveryOf(id)).toMatchObject({ state: 'unrecoverable', problems: [{ code: 'copy_incomplete' }] })
   await connectAll()
   await home.sendCopies()
   expect(await copiesOf(id)).toEqual(Array(4).fill('confirmed'))

@@ -6,10 +6,10 @@ import { createTestDatabase } from '../../../adapters/prisma/test-database'
 import { secretsOf } from '../../../adapters/vault/secret-keys'
 import type { Nodes } from '../../../interfaces'
 import type { OwnerAct, SignedTransfer } from '../../../protocol/deploy/act'
-import { STATE_COPIES_FEATURE } from '../../../protocol/deploy/node-features'
 import { recoveryRequestMessage } from '../../../protocol/deploy/recovery-request'
 import type { TestCoordinator } from '../../member/coordinator.fixture'
 import { simulatedCrashFault } from '../../member/observe'
+import { OWN_RUNTIME } from '../../own-runtime'
 import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
 import type { TestOwner } from '../../testing/installation.fixture'
 import type { TestOperator } from '../../testing/second-generation.fixture'
@@ -40,7 +40,7 @@ export interface TestHome extends TestCoordinator {
   /** Lists one deployment and transfers it here. */
   recover(id: Hex): Promise<{ deployment: Hex; version: number }>
   /** Records that an operator’s node has connected, as its first poll does. */
-  reconnect(operator: TestOperator, features?: string[]): Promise<void>
+  reconnect(operator: TestOperator): Promise<void>
   /** Sends the connected nodes their due copies, as the engine’s loop does. */
   sendCopies(): Promise<void>
   backUp(): Promise<TestBackup>
@@ -139,8 +139,8 @@ export async function openHome(
       if (!offer) throw new Error(`The deployment ${id} is not offered.`)
       return home.transfer(home.signTransfer(offer))
     },
-    async reconnect({ address }, features = [STATE_COPIES_FEATURE]) {
-      const about = { program: 'test', bricks: {}, chains: [], secrets: [], owners: [], features }
+    async reconnect({ address }) {
+      const about = { program: OWN_RUNTIME.program, bricks: {}, chains: [], secrets: [], owners: [] }
       await store.recordPoll({ address, about, signedMs: ++polls, atMs: clock.nowMs(), maxGapMs: 0, isFirst: true })
     },
     async sendCopies() {

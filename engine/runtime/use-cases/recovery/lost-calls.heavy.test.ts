@@ -7,7 +7,6 @@ import { nodeTaskSchema } from '../../../adapters/nodes/task-schemas'
 import type { RecallResult } from '../../../interfaces'
 import { readerOf } from '../../../protocol/chain-watch/reader'
 import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
-import { PENDING_WRITES_FEATURE, QUEUES_FEATURE } from '../../../protocol/deploy/node-features'
 import { chainOverHttp } from '../../../protocol/observe/chain-reads'
 import { runIdOf } from '../../../protocol/observe/witness'
 import { deriveSealingKeyPair } from '../../../protocol/sealing/hpke'
@@ -48,7 +47,7 @@ async function open(backup?: TestBackup): Promise<TestHome> {
   await poll(home)
   return home
 }
-const poll = (home: TestHome) => Promise.all(operators.map((one) => home.reconnect(one, [QUEUES_FEATURE, PENDING_WRITES_FEATURE])))
+const poll = (home: TestHome) => Promise.all(operators.map((one) => home.reconnect(one)))
 
 /** Does what an engine does before it sends transactions. */
 async function startRelayer(home: TestHome) {
@@ -213,7 +212,7 @@ test('a message that had failed is named, and does not make senders repeat the p
   expect(reason).toContain(`accepted at ${new Date(failed.dueMs).toISOString()} had already failed`)
 })
 
-test('an item says so while too few nodes answer, and if they are too old to keep calls', async () => {
+test('an item says so while too few nodes answer, and if they have kept no calls', async () => {
   const { queue } = await openOrderQueue()
   const next = await open()
   for (const { address } of operators)
@@ -227,7 +226,7 @@ test('an item says so while too few nodes answer, and if they are too old to kee
   expect(await itemsOf(next)).toMatchObject([{ reason: expect.stringContaining('not known yet') }, { key: 'messages_lost' }])
   for (const [address, node] of nodes) next.connected.set(address, node)
   await reconcileCalls(next.deps)
-  expect(await itemsOf(next)).toMatchObject([{ reason: expect.stringContaining('0.4.0 or later') }, { key: 'messages_lost' }])
+  expect(await itemsOf(next)).toMatchObject([{ reason: expect.stringContaining('A node keeps the last') }, { key: 'messages_lost' }])
 })
 
 test('hundreds of calls come back, and none can be signed again that the state does not count', async () => {

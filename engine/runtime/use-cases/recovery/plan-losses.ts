@@ -62,7 +62,7 @@ export function lostWorkOf({ offer: { repeatFromMs }, eventsLostMs, failures }: 
   if (eventsLostMs === undefined) return undefined
   return lostWorkRun(place, {
     code: 'events_dropped',
-    reason: `Events that had not run by ${formatTime(eventsLostMs)} may be lost, up to the recovery. Versions before 0.4.0 do not record where to continue.`,
+    reason: `Events that had not run by ${formatTime(eventsLostMs)} may be lost, up to the recovery. The nodes have no record of where to continue.`,
     remedy: 'Check these events in an explorer, and do their work another way.',
   })
 }

@@ -5,8 +5,6 @@ import { namedHoldersOf } from '../../../protocol/attest/holders'
 import { explainInvalidRelease } from '../../../protocol/attest/releases'
 import { stateKindOf } from '../../../protocol/delivery/state-kind'
 import type { ReleaseAct } from '../../../protocol/deploy/act'
-import { RELEASES } from '../../../protocol/deploy/features'
-import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { heldValuesOf } from '../../../protocol/health/held-values'
 import { inputOfRun, triggerOf } from '../../../protocol/schedule/due'
 import { findBrick } from '../../../workflow/compile/catalogue'
@@ -35,7 +33,6 @@ export async function planRelease(deps: CaseDeps, id: Hex): Promise<ReleasePlan>
   if (!deployment) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
   if (deployment.status === 'closed') throw notRunning('The deployment is closed.')
   const loaded = await loadVersion(deps, id, deployment.version)
-  await checkNodesCanRelease(deps, loaded)
   const { content } = loaded.bundle
   const holders = namedHoldersOf(content, catalogue)
   const heldValues = heldValuesOf(holders, (await store.state(id)).values)
@@ -74,21 +71,6 @@ async function repeatableValues({ store, catalogue }: CaseDeps, { deployment, ve
   if (stateKindOf(content.plan.steps, catalogue) !== 'last_write' || content.settlements.some(({ feed }) => !feed)) return undefined
   const [run] = await store.runs({ deployment: deployment.id, limit: 1 })
   return run?.version === version.n && run.act && 'values' in run.act.act ? run.act.act.values : undefined
-}
-
-async function checkNodesCanRelease({ store }: CaseDeps, { terms }: LoadedVersion): Promise<void> {
-  const operators = operatorsOf(terms) ?? []
-  const nodes = await Promise.all(operators.map(({ address }) => store.operator(address)))
-  const outdated = operators.filter((_, at) => !nodes[at]?.about?.features?.includes(RELEASES.name))
-  const { n, q } = quorumOfTerms(terms)
-  if (n - outdated.length >= q) return
-  throw new Fault(
-    'operators_not_ready',
-    `The nodes of ${outdated.map(({ name }) => name).join(', ')} are too old to release held values.`,
-    {
-      remedy: `Ask their operators to upgrade Phat Bricks, because ${q} of ${n} nodes are needed. Or deploy a new version with a wider Max jump.`,
-    },
-  )
 }
 
 /**

@@ -13,7 +13,7 @@ import { deployGraph, feedGraph } from '../../testing/installation.fixture'
 import { secondGeneration } from '../../testing/second-generation.fixture'
 import { startWatchers } from '../../testing/watchers.fixture'
 
-const { coordinator, watchAlerts, query, pass } = await openQueueSuite(undefined, { finalityLag: 600 })
+const { coordinator, watchAlerts, pass } = await openQueueSuite(undefined, { finalityLag: 600 })
 const { installation, deps, clock } = coordinator
 const { engine, owner } = installation
 const watchers = await startWatchers(deps)
@@ -181,6 +181,4 @@ test('a release applies to a webhook’s next message, ends with its version, an
   await queue.upgrade(graph)
   await queue.send(40).then(queue.drain)
   expect((await queue.rounds()).map(({ value }) => value)).toEqual([100, 62])
-  await query(`update operator set about = about || '{"features":["queues"]}' where name in ('North', 'East')`, [])
-  await expect(engine.planRelease(feed.id)).rejects.toThrow('too old to release held values')
 })

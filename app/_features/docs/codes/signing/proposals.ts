@@ -59,11 +59,6 @@ export const proposalCodes: CodeGroup = {
       cause: 'The address has code on one of the installation’s chains. A contract, such as a Safe, has no key to approve with.',
       remedy: 'Name the multisig’s signers as the approvers, with the same threshold.',
     },
-    ledger_unsupported: {
-      title: 'Some nodes cannot verify a Ledger’s signature',
-      cause: 'An approver uses Ledger’s Polkadot app, which signs the hash of a long text. Nodes before 0.4.0 refuse such a signature.',
-      remedy: 'Ask the named operators to upgrade their nodes.',
-    },
     approvers_simulated: {
       title: 'Simulated workers cannot enforce approvers',
       cause: 'The installation holds the keys of simulated workers, so whoever controls it can sign any report without approvals.',
