@@ -22,7 +22,7 @@ export const quoteRequestSchema = z.object({
   /** As in the terms. Without it, an upgrade keeps those seals of the running version that its workflow still uses. */
   sealed: deploymentTermsSchema.shape.sealed,
   approvers: deploymentTermsSchema.shape.approvers,
-  /** Quotes an upgrade with this term if it applies and all named nodes support it. The reply says whether it does. */
+  /** Quotes an upgrade with this term if it applies. The reply says whether it does. */
   carriesState: deploymentTermsSchema.shape.carriesState,
   /** What will read the feeds, which are then checked for it. An upgrade defaults to its deployment’s consumer. */
   consumer: consumerSchema.optional(),

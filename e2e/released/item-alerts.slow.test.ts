@@ -40,6 +40,8 @@ describe.each(recordingsWith('proposal.json'))('the alert about the open item of
         await expect.poll(readMark, POLL).toMatchObject({ rows: [{ mark: null }] })
       }
       const count = (text: string) => messages.filter((message) => message.includes(text)).length
+      const readMigration = () => database.query('select has_payments_to_migrate as pending from instance')
+      await expect.poll(readMigration, POLL).toMatchObject({ rows: [{ pending: false }] })
       await completeFullScan()
       await completeFullScan()
       expect([count('Accepted work was not carried out'), count('Recovered')]).toEqual([alerts, 0])

@@ -145,6 +145,8 @@ describe.each(recordingsWith('proposal.json'))('the pending work of $name', ({ f
       const { id, signed } = proposals.pending
       expect(await engine.getProposal(id)).toMatchObject({ status: 'expired' })
       await expect(approvePending()).rejects.toMatchObject({ code: 'proposal_ended' })
+      // The stored description of the node may be of a release that is no longer served.
+      await opened.startNode()
       const [{ version }, { nextNonce: nonce }] = await Promise.all([engine.getProposalContent(id), engine.owner(signed.act.owner)])
       const again = signAct(newOwner, { ...signed.act, nonce, expiryMs: signed.act.expiryMs + 24 * HOUR_MS })
       expect(await engine.propose({ signed: again, proposer: null, version })).toMatchObject({ status: 'pending' })

@@ -9,6 +9,7 @@ import { startCallScan } from './fence/scan-loop'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
+import { startPaymentMigration } from './migrations/payments/migrate'
 import { startPaymentSync } from './payments/sync/sync-payments'
 import { startPauseAdoption } from './recovery/adopt-pauses'
 import { startRecallLoop } from './recovery/calls/recall-loop'
@@ -69,6 +70,7 @@ export async function runEngine(
   const callScan = startCallScan(deps)
   const paymentSync = startPaymentSync(deps)
   const recalls = startRecallLoop(deps)
+  const paymentMigration = startPaymentMigration(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
     deps.store.listen('phat_deployments', (id) => {
@@ -106,6 +108,7 @@ export async function runEngine(
         copies.stop(),
         lostPauses.stop(),
         recalls.stop(),
+        paymentMigration.stop(),
         callScan.stop(),
         paymentSync.stop(),
         dispatcher.stop(),

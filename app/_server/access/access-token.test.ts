@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
 import { accessToken, constantTimeEqual, hashWithAccessToken, matchesAccessToken, tokenIdOf } from './access-token'
-import { isSharedSession } from './shared-session'
 
 test.each([
   ['token', 'token'],
@@ -40,11 +39,4 @@ test.each([
 test('stored hashes and token ids match fixed vectors', () => {
   expect(hashWithAccessToken('text', 'token')).toBe('8907d530eeece80975603eb260e820648e52da40a3b83e964292bb6d4bbb8085')
   expect(tokenIdOf('token')).toBe('e52782ee')
-})
-
-test('the shared session’s cookie matches a fixed vector, and only for its own access token', () => {
-  const cookie = '7254b415f60dc00ab5867bb4e69330adc55506ecf47345e44eb2ecf1bc10a317'
-  expect(isSharedSession(cookie, 'token')).toBe(true)
-  expect(isSharedSession(cookie, 'another token')).toBe(false)
-  expect(isSharedSession('0'.repeat(64), 'token')).toBe(false)
 })

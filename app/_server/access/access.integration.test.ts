@@ -11,7 +11,6 @@ import { createCredential, currentTokenFilter, findCredentials, hashSecret, hasS
 import { hiddenDeployments, hiddenWorkflows, visibleDeploymentsFilter } from './hidden'
 import * as ownerSession from './owner-session'
 import { canEditAnyWorkflow, deploymentOf, requireRole, roleOn, workflowRoles } from './roles'
-import { recordSharedSession } from './shared-session'
 import { CALLERS, DEPLOYMENT_IDS, insertTeam, OWNER } from './stored-team.fixture'
 import { findWithheldDeployments, isWithheld } from './withheld'
 
@@ -220,9 +219,9 @@ describe('stored credentials', () => {
   test.each([
     ['is not recorded again after exactly a minute', { memberId: 'editor', usedMs: NOW - 60_000 }, {}],
     ['extends a member’s session', { memberId: 'editor', usedMs: NOW - 60_001 }, { usedMs: NOW, expiresMs: NOW + 30 * DAY }],
-    ['binds a session of the access token without extending it', {}, { usedMs: NOW, tokenId: TOKEN_ID }],
+    ['does not extend a session of the access token', {}, { usedMs: NOW }],
     ['does not extend an API token', { kind: 'token', memberId: 'editor' }, { usedMs: NOW }],
-    ['does not bind a link', { kind: 'link' }, { usedMs: NOW }],
+    ['does not extend a link', { kind: 'link' }, { usedMs: NOW }],
   ])('a use %s', async (_, fields, changes) => {
     const row = { kind: 'session', expiresMs: NOW + 1, tokenId: null, ...fields }
     await insert({ used: row, unused: row })
@@ -245,31 +244,21 @@ describe('stored credentials', () => {
     expect(logged).toHaveBeenCalledOnce()
   })
 
-  test('an earlier release’s session counts as current until a credential shows that the access token changed', async () => {
-    await insert({ current: { tokenId: TOKEN_ID }, legacy: {}, link: { kind: 'link' }, member: { memberId: 'editor' } })
-    expect(await stored(await currentTokenFilter())).toEqual(['current', 'legacy', 'link', 'member'])
-    await insert({ earlier: { tokenId: tokenIdOf('an earlier token') } })
-    expect(await stored(await currentTokenFilter())).toEqual(['current', 'link', 'member'])
-  })
-
-  test('the shared session is recorded once, and stays revoked', async () => {
-    const hash = hashWithAccessToken(hashWithAccessToken('phat.session/1', 'token'), 'token')
-    await recordSharedSession(database(), 'token')
-    expect(await findCredentials('session', [hash])).toMatchObject([
-      { tokenId: TOKEN_ID, memberId: null, expiresMs: BigInt(NOW + 30 * DAY) },
-    ])
-    await revokeCredentials(database(), { hash })
-    await recordSharedSession(database(), 'token')
-    expect(await findCredentials('session', [hash])).toEqual([])
+  test('the sessions of an earlier access token are not current', async () => {
+    const earlier = { tokenId: tokenIdOf('an earlier token') }
+    await insert({ current: { tokenId: TOKEN_ID }, earlier, link: { kind: 'link' }, member: { memberId: 'editor' } })
+    expect(await stored(currentTokenFilter())).toEqual(['current', 'link', 'member'])
   })
 
   const ownerRequest = (...fields: (string | number)[]) => new Request('http://127.0.0.1/', { headers: { cookie: ownerCookie(...fields) } })
   const [A, B] = ['a'.repeat(16), 'b'.repeat(16)]
 
-  test.each([
-    ['every cookie of its session', [NOW + 1, A], [NOW + 2, A], [NOW + 1, B]],
-    ['an earlier release’s cookie', [NOW + 1], [NOW + 1], [NOW + 2]],
-  ])('an owner’s sign-out ends %s, and no other', async (_, own, copy, other) => {
+  test('an owner’s sign-out ends every cookie of its session, and no other', async () => {
+    const [own, copy, other] = [
+      [NOW + 1, A],
+      [NOW + 2, A],
+      [NOW + 1, B],
+    ]
     const signOut = () => ownerSession.closeOwnerSession({}, ownerRequest(...own), new Headers())
     expect([await signOut(), await signOut()]).toEqual([{ ok: true }, { ok: true }])
     expect(await ownerSession.findSignedInOwner(ownerRequest(...copy))).toBeNull()

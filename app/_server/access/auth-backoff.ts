@@ -17,6 +17,3 @@ const nextDelayMs = createAuthBackoff()
 
 /** Delays the response to a wrong token. All senders share one backoff, because each can claim any address. Valid tokens never wait. */
 export const delayWithBackoff = (): Promise<void> => sleep(nextDelayMs(performance.now()))
-
-/** Delays a response by the minimum time, for failures that mostly affect real users. */
-export const delayMinimum = (): Promise<void> => sleep(MIN_DELAY_MS)

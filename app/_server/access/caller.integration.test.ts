@@ -14,7 +14,6 @@ const JWT = 'eyJhbGciOiJIUzI1NiJ9.e30.signature'
 const hex = (n: number) => n.toString(16).padStart(64, '0')
 const [SESSION, ADMIN_SESSION, OLD_SESSION, UNKNOWN] = [hex(1), hex(2), hex(3), hex(5)]
 const [TOKEN, READ_ONLY_TOKEN, LINK] = [`phat_${hex(6)}`, `phat_${hex(7)}`, `phatlink_${hex(8)}`]
-const SHARED_SESSION = hashWithAccessToken('phat.session/1', ACCESS_TOKEN)
 
 const member = memberRow('ed', 'editor')
 const session = credentialRow({ id: 'session', hash: hashSecret(SESSION), member })
@@ -22,7 +21,6 @@ const adminSession = credentialRow({ id: 'admin', hash: hashWithAccessToken(ADMI
 const token = credentialRow({ id: 'token', kind: 'token', hash: hashSecret(TOKEN), member })
 const readOnlyToken = credentialRow({ id: 'read-only', kind: 'token', hash: hashSecret(READ_ONLY_TOKEN), member, role: 'viewer' })
 const link = credentialRow({ id: 'link', kind: 'link', hash: hashSecret(LINK) })
-const shared = { hash: hashWithAccessToken(SHARED_SESSION, ACCESS_TOKEN) }
 const rows = [
   ...[session, adminSession, token, readOnlyToken, link],
   credentialRow({ id: 'old', hash: hashWithAccessToken(OLD_SESSION, 'an earlier access token') }),
@@ -45,7 +43,7 @@ beforeEach(async () => {
   await database().pass.deleteMany()
   await database().pass.createMany({ data: rows.map(({ member: _, maker: __, ...row }) => row) })
   // A delay ends in a later turn of the event loop, so a test fails if it is not awaited.
-  vi.spyOn(timers, 'setTimeout').mockImplementation((ms) => setImmediate().then(() => void delays.push(ms === 250 ? 'minimum' : 'backoff')))
+  vi.spyOn(timers, 'setTimeout').mockImplementation(() => setImmediate().then(() => void delays.push('backoff')))
   syncBuiltinESMExports()
   // After one wrong token, the backoff is longer than the minimum delay.
   await delayWithBackoff()
@@ -78,7 +76,6 @@ test.each([
   ['a member’s session', cookie(SESSION), EDITOR],
   ['a session and a link', { cookie: `phat_session=${SESSION}; phat_links=${LINK}` }, { ...EDITOR, links: [link] }],
   ['a session of the access token', cookie(ADMIN_SESSION), { ...ADMIN, credential: adminSession }],
-  ['the shared session', cookie(SHARED_SESSION), { ...ADMIN, credential: expect.objectContaining(shared) }],
   ['a session and a proxy’s JWT', { ...cookie(SESSION), ...bearer(JWT) }, EDITOR],
   ['a session and a proxy’s basic authentication', { ...cookie(SESSION), authorization: 'Basic YTpi' }, EDITOR],
 ])('a request with %s is authenticated without a delay', async (_, headers, expected) => {
@@ -100,12 +97,11 @@ test.each([
   ['a token that only starts like a JWT', bearer('eyJhbGci'), ['backoff'], 'token_wrong', 'token is wrong'],
   ['a token that only contains a JWT', bearer(`x${JWT}`), ['backoff'], 'token_wrong', 'token is wrong'],
   ['a wrong token and a valid session', { ...bearer('wrong'), ...cookie(SESSION) }, ['backoff'], 'token_wrong', 'token is wrong'],
-  ['an unknown session', cookie(UNKNOWN), ['minimum'], 'token_wrong', 'session has ended'],
-  ['a session of an earlier access token', cookie(OLD_SESSION), ['minimum'], 'token_wrong', 'session has ended'],
+  ['an unknown session', cookie(UNKNOWN), [], 'token_wrong', 'session has ended'],
+  ['a session of an earlier access token', cookie(OLD_SESSION), [], 'token_wrong', 'session has ended'],
 ])('a request with %s is not authenticated', async (_, headers, expectedDelays, code, message) => {
   expect(await callerOf(requestWith(headers))).toEqual(NOBODY)
   expect(delays).toEqual(expectedDelays)
-  expect(await database().pass.count({ where: shared })).toBe(0)
   expect(unauthenticatedError(new Headers(headers))).toMatchObject({ code, message: expect.stringContaining(message) })
 })
 

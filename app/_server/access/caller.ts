@@ -1,11 +1,9 @@
 import { type Role, roleSchema, type Who } from '@/app/_schemas'
-import { database } from '../database'
 import { Refusal } from '../http/problem'
 import { accessToken, hashWithAccessToken, matchesAccessToken } from './access-token'
-import { delayMinimum, delayWithBackoff } from './auth-backoff'
+import { delayWithBackoff } from './auth-backoff'
 import { readCookie } from './cookies'
 import { type CredentialRow, findCredentials, hashSecret, hasSecretFormat } from './credential-rows'
-import { isSharedSession, recordSharedSession } from './shared-session'
 
 /** Who sent a request. */
 export interface Caller {
@@ -73,10 +71,7 @@ async function authenticate(headers: Headers): Promise<Caller> {
 
 async function authenticateSession(secret: string | undefined, token: string): Promise<Caller> {
   if (secret === undefined) return ANONYMOUS
-  if (isSharedSession(secret, token)) await recordSharedSession(database(), token)
   const [credential] = await findCredentials('session', [hashSecret(secret), hashWithAccessToken(secret, token)])
-  // The shared session’s cookie can be used to guess the access token, so a wrong one is delayed.
-  if (!credential) await delayMinimum()
   return credential ? callerFromCredential(credential) : ANONYMOUS
 }
 

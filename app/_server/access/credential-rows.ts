@@ -30,15 +30,8 @@ export const validCredentialFilter = () => ({ endedMs: null, OR: [{ expiresMs: n
 
 const currentTokenId = (): string => tokenIdOf(accessToken() ?? '')
 
-/**
- * A condition that excludes the credentials of an earlier access token. Sessions from earlier releases have no token id until they are used
- * again. They count as revoked once any credential shows that the token has changed since.
- */
-export async function currentTokenFilter(): Promise<Prisma.PassWhereInput> {
-  const tokenId = currentTokenId()
-  const hasChanged = (await database().pass.count({ where: { tokenId: { not: tokenId } }, take: 1 })) > 0
-  return { OR: [{ tokenId }, { tokenId: null, ...(hasChanged ? { NOT: { kind: 'session', memberId: null } } : {}) }] }
-}
+/** A condition that excludes the credentials of an earlier access token. */
+export const currentTokenFilter = (): Prisma.PassWhereInput => ({ OR: [{ tokenId: currentTokenId() }, { tokenId: null }] })
 
 type CredentialInput = Omit<Prisma.PassCreateManyInput, 'id' | 'hash' | 'createdMs'> & { kind: keyof typeof PREFIX }
 
@@ -70,8 +63,7 @@ export async function findCredentials(kind: Pass['kind'], hashes: string[]): Pro
   if (sharedTransaction()) return rows
   const usedMs = Date.now()
   for (const { id, member } of rows.filter((row) => usedMs - Number(row.usedMs) > LAST_USE_INTERVAL_MS)) {
-    const sessionUpdate = member ? { expiresMs: usedMs + SESSION_MS } : { tokenId: currentTokenId() }
-    const data = { usedMs, ...(kind === 'session' ? sessionUpdate : {}) }
+    const data = { usedMs, ...(kind === 'session' && member && { expiresMs: usedMs + SESSION_MS }) }
     // Sign-in must work on a full disk, so that users can see that problem.
     await db.pass
       .updateMany({ where: { id }, data })

@@ -55,7 +55,6 @@ test.each([
   ['an authentic cookie', cookieOf(FIELDS), OWNER],
   ['a 20-byte owner', cookieOf(`${OTHER_OWNER}.${EXPIRY_MS}.${ID}`), OTHER_OWNER],
   ['a cookie of an earlier key', cookieOf(FIELDS, EARLIER_KEY), OWNER],
-  ['an earlier release’s cookie, which has no session id', cookieOf(`${OWNER}.${EXPIRY_MS}`), OWNER],
   ['a cookie that expires in 1 ms', cookieOf(`${OWNER}.${NOW_MS + 1}.${ID}`), OWNER],
 ])('the owner is signed in with %s', async (_, cookie, owner) => {
   expect(await findSignedInOwner(requestWith(cookie))).toBe(owner)
@@ -67,6 +66,7 @@ const ownersOrCodes = (cookie?: string) => Promise.all(CHECKS.map((check) => che
 
 test.each([
   ['no cookie', undefined],
+  ['a cookie without a session id', cookieOf(`${OWNER}.${EXPIRY_MS}`)],
   ['a cookie that expires now', cookieOf(`${OWNER}.${NOW_MS}.${ID}`)],
   ['a cookie that has expired', cookieOf(`${OWNER}.${NOW_MS - 1}.${ID}`)],
   ['another installation’s cookie', cookieOf(FIELDS, FOREIGN_KEY)],

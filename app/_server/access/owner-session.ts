@@ -18,8 +18,8 @@ interface OwnerSession {
 
 type HasHeaders = Pick<Request, 'headers'>
 
-/** The cookie holds the owner, the expiry, the session id and an HMAC. Cookies of earlier releases have no session id. */
-const COOKIE = /^0x([0-9a-f]{40,64})\.(\d{1,16})\.(?:([0-9a-z]{16})\.)?([0-9a-f]{64})$/
+/** The cookie holds the owner, the expiry, the session id and an HMAC. */
+const COOKIE = /^0x([0-9a-f]{40,64})\.(\d{1,16})\.([0-9a-z]{16})\.([0-9a-f]{64})$/
 
 /**
  * Owner sessions are not stored. A sign-out is stored as a revoked credential of this kind, until every cookie of its session has expired.
@@ -78,13 +78,13 @@ export async function closeOwnerSession(_: unknown, request: Request, responseHe
 /** Returns the session of an authentic cookie that has not expired, without checking for a sign-out. */
 async function verifyCookie({ headers }: HasHeaders): Promise<OwnerSession | null> {
   const [, key, expiry, id, code] = COOKIE.exec(readCookie(headers, 'phat_owner') ?? '') ?? []
-  if (key === undefined || code === undefined || Number(expiry) <= Date.now()) return null
+  if (key === undefined || id === undefined || code === undefined || Number(expiry) <= Date.now()) return null
   const owner: OwnerKey = `0x${key}`
-  const fields = [owner, Number(expiry), ...(id === undefined ? [] : [id])].join('.')
+  const fields = [owner, Number(expiry), id].join('.')
   const matchesCookieHmac = (expected: string) => timingSafeEqual(Buffer.from(expected, 'hex'), Buffer.from(code, 'hex'))
   const bound = await sinceRestore(fields)
   const scope = SIGN_IN_SCOPES.find((one) => installation().authenticate(hmacPayload(bound, one)).some(matchesCookieHmac))
-  return scope ? { id: id ?? hashSecret(fields).slice(0, 16), owner, scope } : null
+  return scope ? { id, owner, scope } : null
 }
 
 async function findSession(request: HasHeaders): Promise<OwnerSession | null> {

@@ -158,15 +158,6 @@ test('a sign-out ends every copy of that browser’s cookies, also after a resta
   expect(await statusesOf(cookie, replaced, elsewhere, again.cookie)).toEqual([401, 401, 200, 200])
 })
 
-test('a cookie without a session id, as earlier releases issued it, works until it signs out', async () => {
-  const fields = `${alice.owner}.${Date.now() + 3_600_000}`
-  const cookie = `phat_owner=${fields}.${installation.engine.authenticate(`${fields}.runs`)[0]}`
-  const respelled = cookie.replace('.', '.0')
-  expect(await statusesOf(cookie, respelled)).toEqual([200, 200])
-  await send(signOut, { method: 'DELETE', cookie })
-  expect(await statusesOf(cookie, respelled)).toEqual([401, 401])
-})
-
 test('what cannot be sealed or masked is refused, and the refusal does not repeat it', async () => {
   const { cookie } = await session(alice)
   for (const body of [

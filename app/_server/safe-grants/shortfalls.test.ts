@@ -3,7 +3,7 @@ import { shortfallOfItem } from './shortfalls'
 
 const safe = `0x${'5a'.repeat(20)}`
 const chain = 'eip155:1'
-const item = { runId: '0x01', slot: 600_000, chain: null, cause: 'safe_short_of_funds', remedy: 'Other advice.' }
+const item = { runId: '0x01', slot: 600_000, cause: 'safe_short_of_funds', remedy: 'Other advice.' }
 const safesWith = (found: object, isPaying = false) => [
   { chain, safe, amount: '4 ETH', items: [{ runId: '0x01', slot: 600_000, isPolled: true, isPaying }], ...found },
 ]
@@ -23,14 +23,4 @@ test.each([
 
 test('another item of that deployment asks for no funds', () => {
   expect(shortfallOfItem({ ...item, slot: 600_001 }, safesWith({ state: 'short' }))).toBeUndefined()
-})
-
-test('a report’s item from 0.5.0 without payments gives its amount as the last need, and a text that only quotes those asks for nothing', () => {
-  const remedy = `The Safe needs at least 0.2 ETH more. Send that to ${safe}. It must hold 1.2 of the chain’s coin. Other advice.`
-  const report = { ...item, slot: 0, chain, cause: null, remedy }
-  expect(shortfallOfItem(report, [])).toEqual({
-    shortfall: { amount: 'at least 0.2 ETH', safe, chain, isPolled: false },
-    remedy: `The Safe needed at least 0.2 ETH more at the last attempt. Send anything that is still missing to ${safe}. Other advice.`,
-  })
-  expect(shortfallOfItem({ ...report, remedy: `The contract says: ${remedy}` }, [])).toBeUndefined()
 })

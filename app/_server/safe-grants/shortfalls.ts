@@ -1,6 +1,6 @@
 import type { OpenItem } from '@/app/_schemas'
 import { lowerHex } from '@/bricks/kit/safe/payload'
-import { BEING_PAID, describeShortfall, readReleasedShortfall, type SafeShortfall, SHORT_OF_FUNDS } from '@/engine/server'
+import { BEING_PAID, describeShortfall, type SafeShortfall, SHORT_OF_FUNDS } from '@/engine/server'
 import { callerOf } from '../access/caller'
 import { deploymentOf, ownersOf, type RequestWithHeaders } from '../access/roles'
 import { installation } from '../installation'
@@ -8,8 +8,6 @@ import { installation } from '../installation'
 interface StoredItem {
   runId: string
   slot: number
-  /** Null unless the item is a report’s. */
-  chain: string | null
   cause: string | null
   remedy: string
 }
@@ -48,9 +46,5 @@ export function shortfallOfItem(item: StoredItem, safes: readonly SafeShortfall[
     const sentences = [isPaying ? BEING_PAID : describeShortfall(found, safe), item.remedy, leaveOut]
     return { shortfall: { amount, safe, chain, isPolled, ...now }, remedy: sentences.filter(Boolean).join(' ') }
   }
-  const released = readReleasedShortfall(item.remedy)
-  if (!released || item.chain === null) return undefined
-  const { amount, safe, advice } = released
-  const lastNeed = `The Safe needed ${amount} more at the last attempt. Send anything that is still missing to ${safe}.`
-  return { shortfall: { amount, safe, chain: item.chain, isPolled: false }, remedy: `${lastNeed} ${advice}`.trim() }
+  return undefined
 }

@@ -1,8 +1,6 @@
 import type { Member } from '@/prisma/client/client'
-import { accessToken } from '../access/access-token'
 import { callerOf } from '../access/caller'
 import { createCredential, revokeCredentials } from '../access/credential-rows'
-import { recordSharedSession } from '../access/shared-session'
 import type { Transaction } from '../database'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
@@ -75,7 +73,6 @@ export async function endOtherSessions(_: unknown, request: Request): Reply<'end
   if (credential?.kind === 'token') throw sessionRequiredError()
   const kinds = member ? ['session', 'invitation'] : ['session']
   await withTeamLock(request, async (tx) => {
-    if (!member) await recordSharedSession(tx, accessToken() ?? '')
     await revokeCredentials(tx, { kind: { in: kinds }, memberId: member?.id ?? null, id: { not: credential?.id ?? '' } })
   })
   return { ok: true }

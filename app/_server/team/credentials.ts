@@ -61,7 +61,7 @@ export async function listPasses(
   const after = before === undefined ? undefined : readCursor(before, passSchema.shape.id)
   const older = after ? { OR: [{ createdMs: { lt: after.atMs } }, { createdMs: after.atMs, id: { lt: after.id } }] } : {}
   const rows = await database().pass.findMany({
-    where: { kind, AND: [holderFilter, validCredentialFilter(), await currentTokenFilter(), older] },
+    where: { kind, AND: [holderFilter, validCredentialFilter(), currentTokenFilter(), older] },
     include: includeMemberAndMaker,
     orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
     ...(limit === undefined ? {} : { take: limit + 1 }),

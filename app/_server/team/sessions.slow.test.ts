@@ -1,4 +1,3 @@
-import { createHmac } from 'node:crypto'
 import { unstable_doesMiddlewareMatch as passes } from 'next/experimental/testing/server'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { DAY_MS } from '@/bricks/kit/time/day'
@@ -75,16 +74,6 @@ describe('the access token', () => {
     vi.stubEnv('PHAT_ACCESS_TOKEN', token)
     for (const sent of [token, Buffer.from(token).toString('latin1'), encodeURIComponent(token.normalize('NFD'))])
       expect(await new Visitor(sent).tries('listRuns')).toBe('ok')
-  })
-
-  test('still has the cookie of the first release, which can now be ended for good', async () => {
-    const browser = new Visitor()
-    browser.cookies.set('phat_session', createHmac('sha256', TOKEN).update('phat.session/1').digest('hex'))
-    expect(await browser.tries('listRuns')).toBe('ok')
-    await browser.copy().does('closeSession')
-    later(40 * DAY_MS)
-    await member('Pruner', 'viewer')
-    expect(await browser.tries('listRuns')).toBe('token_wrong')
   })
 
   test('is what brings accounts: a person alone is asked nothing, and nothing is logged', async () => {

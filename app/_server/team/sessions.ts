@@ -14,7 +14,6 @@ import {
 } from '../access/credential-rows'
 import { endOwnerSession } from '../access/owner-session'
 import { lastRestore, restoreHeldError } from '../access/restore-hold'
-import { SHARED_SESSION } from '../access/shared-session'
 import { database, type Transaction } from '../database'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
@@ -37,10 +36,8 @@ async function startSession(request: Request, responseHeaders: Headers, find: (t
     const memberId = await find(tx)
     const nowMs = Date.now()
     // A session of the access token is not revoked by another sign-in with that token, because several scripts may share one cookie jar.
-    if (credential?.kind === 'session' && credential.name !== SHARED_SESSION && (member || memberId !== null))
-      await revokeCredentials(tx, { id: credential.id })
-    // The shared session’s row is kept, because its cookie would otherwise create it again.
-    await tx.pass.deleteMany({ where: { expiresMs: { lt: nowMs - DAY_MS }, name: { not: SHARED_SESSION } } })
+    if (credential?.kind === 'session' && (member || memberId !== null)) await revokeCredentials(tx, { id: credential.id })
+    await tx.pass.deleteMany({ where: { expiresMs: { lt: nowMs - DAY_MS } } })
     return createCredential(tx, { kind: 'session', name, memberId, usedMs: nowMs, expiresMs: nowMs + SESSION_MS })
   })
   setCallerFromSession(request, session)

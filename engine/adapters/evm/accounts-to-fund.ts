@@ -4,7 +4,7 @@ import { Fault } from '../../../bricks/kit/fault'
 import { usualUpdateOf } from '../../protocol/settle/funding'
 import { creationResources } from '../../protocol/settle/resources'
 import { measureSchedule, scaledSchedule } from '../../protocol/settle/schedule-probe'
-import { checkWork, FEE_LIMIT_FACTOR, minimumRelayerWork, relayerWork } from '../../protocol/settle/setup-work'
+import { checkWork, FEE_LIMIT_FACTOR, relayerWork } from '../../protocol/settle/setup-work'
 import { readSurcharges, type Work } from '../../protocol/settle/surcharges'
 import { costWei } from '../../protocol/settle/write-cost'
 import { isRateLimitError } from '../json-rpc/node-limits'
@@ -84,7 +84,6 @@ export async function accountsToFund(options: DeployOptions & WithChain & { rela
         address: relayer,
         balanceWei: relayerWei,
         neededWei: costOf(relayerWork(metering, options.registrars.length)),
-        minimumWei: costOf(minimumRelayerWork(metering)),
       },
     ]
   })

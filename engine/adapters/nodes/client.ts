@@ -80,7 +80,6 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   const running = new Set<Promise<void>>()
   let instance = pinnedInstance
   let lastPollMs = 0
-  let takesCheckpoints = false
   let openPoll = new AbortController()
   const openAnswers = new Set<AbortController>()
 
@@ -104,7 +103,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
       const text = encodeAnswer(task.id, answer)
       // A list of an owner’s deployments changes nothing in the journal. It is all that a guest serves, so a guest cannot move the position.
       const isJournaled = 'result' in answer && 'deployment' in parsed.data.args[0]
-      const body = checkpoints && takesCheckpoints && isJournaled ? appendCheckpoint(text, await checkpoints.issue()) : text
+      const body = checkpoints && isJournaled ? appendCheckpoint(text, await checkpoints.issue()) : text
       if (Buffer.byteLength(body) > MAX_ANSWER_BYTES) throw answerTooLarge()
       return body
     } catch (error) {
@@ -181,7 +180,6 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     }
     if (reply.instance !== instance) throw invalidReply(`The reply is from the installation ${reply.instance}, not from ${instance}.`)
     const clockOffsetMs = Math.round(clock.nowMs() - reply.nowMs)
-    takesCheckpoints = reply.checkpoint !== undefined
     if (reply.checkpoint) await checkpoints?.compare(reply.checkpoint)
     const queued = queue.length
     for (const task of reply.tasks) {

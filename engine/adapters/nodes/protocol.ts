@@ -136,9 +136,9 @@ export type PoolLocation = z.output<typeof poolSchema>
 export const pollReplySchema = z.object({
   instance: instanceSchema,
   nowMs: z.int(),
-  /** The installation’s open pool, or null if it has none. Releases before 0.4.0 leave the field out. */
+  /** The installation’s open pool, or null if it has none. */
   pool: poolSchema.nullish().catch(undefined),
-  /** The node’s highest checkpoint. An installation that leaves the field out rejects answers that have one. */
+  /** The node’s highest checkpoint. */
   checkpoint: checkpointSchema.nullish(),
   tasks: z.array(z.looseObject({ id: taskIdSchema })).max(MAX_TASKS_PER_POLL),
 })

@@ -32,6 +32,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createOpenItemStore, type OpenItemStore } from './stores/open-item-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPayListStore, type PayListStore } from './stores/pay-list-store'
+import { createPaymentMigrationStore, type PaymentMigrationStore } from './stores/payment-migration-store'
 import { createPaymentScanStore, type PaymentScanStore } from './stores/payment-scan-store'
 import { createPaymentStore, type PaymentStore } from './stores/payment-store'
 import { createProposalStore, type ProposalStore } from './stores/proposal-store'
@@ -40,7 +41,6 @@ import { createQueueStore, type QueueStore } from './stores/queue-store'
 import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRejectionStore, type RejectionStore } from './stores/rejection-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
-import { createReleasedItemStore, type ReleasedItemStore } from './stores/released-item-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
 import { createRunStore, type RunStore } from './stores/run-store'
 import { createScheduleStore, type ScheduleStore } from './stores/schedule-store'
@@ -77,12 +77,12 @@ export type * from './stores/node-copy-store'
 export type * from './stores/node-task-store'
 export type * from './stores/open-item-store'
 export type * from './stores/operator-store'
+export type { UnmigratedItem } from './stores/payment-migration-store'
 export type { PayingDeployment, PaymentCursor } from './stores/payment-scan-store'
 export type * from './stores/proposal-store'
 export type * from './stores/publication-store'
 export type * from './stores/rejection-store'
 export type * from './stores/relay-store'
-export type { ReleasedReport } from './stores/released-item-store'
 export type * from './stores/retention-store'
 export type * from './stores/run-store'
 export type * from './stores/schedule-store'
@@ -118,7 +118,7 @@ export interface Store
     PublicationStore,
     MonitorStore,
     FundingStore,
-    ReleasedItemStore,
+    PaymentMigrationStore,
     HealthStore,
     HostLimitStore,
     UsageStore,
@@ -224,7 +224,7 @@ export function createStore(databaseUrl: string, { connections = 10, pool, liste
     ...createUsageStore(db),
     ...createSafeguardStore(db),
     ...createFundingStore(db),
-    ...createReleasedItemStore(db),
+    ...createPaymentMigrationStore(db),
     ...createHealthStore(db),
     ...createHostLimitStore(sql),
     ...createNetworkStore(db),

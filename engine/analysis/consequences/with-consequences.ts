@@ -2,14 +2,14 @@ import { harmOf, isSevere } from '../../protocol/deploy/harm'
 import type { NamedChains, VersionConsequence, VersionWarning } from './consequence'
 import { listVersionConsequences, type Signing } from './list-version-consequences'
 
-/** Whether a warning already tells a consequence, perhaps in the words of an earlier release. */
+/** Whether a warning already tells a consequence, perhaps under a code of its own. */
 const tells = (warning: VersionWarning, { code, node }: VersionConsequence): boolean =>
   (warning.code === code && (node === undefined || warning.node === node)) ||
   (code === 'gateway_trusted' && warning.code === 'approvers_shared_secret')
 
 /**
  * Adds a version’s consequences to a quote’s warnings, and marks each harmful warning with its `harm`. It adds nothing that they already
- * tell, so a client can apply it to the quote of any release.
+ * tell, so a client can apply it to a quote again.
  */
 export function withConsequences<Warning extends VersionWarning>(
   warnings: readonly Warning[],

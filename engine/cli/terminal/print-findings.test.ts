@@ -5,11 +5,6 @@ import { printOutdated } from './print-outdated'
 const problem = { cause: 'write_overdue', message: 'The next write\nis overdue.' }
 const line = '“Feed”: The next write is overdue. (write_overdue)'
 
-test('the problem and the lost sources of a server without findings are printed', () => {
-  const health = { problem, lostSources: [{ name: 'Kraken', code: 'http_status' }] }
-  expect(describeFindings({ name: 'Feed', health }, '')).toEqual([line, '“Feed”: The source Kraken is lost. (http_status)'])
-})
-
 test('a long list asks for few cards, and names every problem even if they cannot be loaded', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
   const client = { getDeployment: vi.fn().mockRejectedValue(new Error('Timeout')) }
@@ -29,12 +24,16 @@ test('a symptom is printed only under its own cause', () => {
 
 test('a list prints failing deployments first, and nothing about healthy ones', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  const healths = [{}, { lostSources: [{ code: 'sources_apart' }] }, { problem }]
+  const healths = [{}, { findings: [{ cause: 'sources_apart', message: 'The sources are far apart.' }] }, { problem, findings: [problem] }]
   await printFindings(
-    { client: {}, url: '' },
+    { client: { getDeployment: () => Promise.reject(new Error('Timeout')) }, url: '' },
     healths.map((health) => ({ name: 'Feed', health })),
   )
-  expect(log.mock.calls.flat()).toEqual([line, '“Feed”: The sources are far apart. (sources_apart)'])
+  expect(log.mock.calls.flat()).toEqual([
+    line,
+    '“Feed”: The sources are far apart. (sources_apart)',
+    expect.stringContaining('phat deployments show'),
+  ])
 })
 
 test('an upgrade is advised only for old bricks and ranges, each of which is named once', () => {

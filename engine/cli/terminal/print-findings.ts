@@ -42,20 +42,14 @@ export function describeFindings(deployment: Summary, url: string): string[] {
   })
 }
 
-function problemsOf({ findings, problem, lostSources = [] }: Summary['health']) {
-  const lost = lostSources.map(({ code, name }) => ({
-    cause: code,
-    message: code === 'sources_apart' ? 'The sources are far apart.' : `The source ${name} is lost.`,
-  }))
-  return findings ?? [...(problem ? [problem] : []), ...lost]
-}
+const problemsOf = ({ findings = [] }: Summary['health']) => findings
 
 /** Prints what is wrong with listed deployments, the failing and late ones first. If cards cannot be loaded, the summary is printed. */
 export async function printFindings({ client, url }: { client: Client; url: string }, deployments: readonly Summary[]): Promise<void> {
   const affected = deployments.filter(({ health }) => problemsOf(health).length > 0)
   affected.sort((a, b) => Number(!a.health.problem) - Number(!b.health.problem))
   const load = (summary: Summary) => client.getDeployment({ params: { id: summary.id } }).catch(() => summary)
-  const loaded = await Promise.all(affected.map((one, index) => (one.health.findings && index < MAX_LISTED_WITH_CARDS ? load(one) : one)))
+  const loaded = await Promise.all(affected.map((one, index) => (index < MAX_LISTED_WITH_CARDS ? load(one) : one)))
   for (const line of loaded.flatMap((one) => describeFindings(one, url))) console.log(line)
-  if (loaded.some(({ health, findings }) => health.findings && !findings)) console.log('For remedies, run: phat deployments show ID')
+  if (loaded.some(({ findings }) => !findings)) console.log('For remedies, run: phat deployments show ID')
 }

@@ -10,18 +10,17 @@ export const HEALTH_BY_OUTCOME = { none: 'waiting', failed: 'last_run_failed', s
 interface Health {
   state: HealthState
   findings?: readonly { level: Level }[] | undefined
-  lostSources?: readonly unknown[] | undefined
   lastOutcome?: LastOutcome | undefined
   isUpgradeUntested?: boolean | undefined
 }
 
-/** Whether a deployment works, but needs attention. Servers before 0.5.0 send no findings, and only report lost sources. */
-export const isDegraded = ({ state, findings, lostSources = [] }: Health): boolean =>
-  state === 'healthy' && (findings?.some(({ level }) => level === 'degraded') ?? lostSources.length > 0)
+/** Whether a deployment works, but needs attention. */
+export const isDegraded = ({ state, findings = [] }: Health): boolean =>
+  state === 'healthy' && findings.some(({ level }) => level === 'degraded')
 
 /**
  * Returns the health to display. It is `healthy` only after a success of the newest version, and never while the last run has failed or
- * the deployment is degraded. An older server sends only `state`.
+ * the deployment is degraded.
  * @example shownHealthOf({ state: 'healthy', lastOutcome: 'none' }) // 'waiting'
  */
 export function shownHealthOf(health: Health): ShownHealth {

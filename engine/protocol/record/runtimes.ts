@@ -14,7 +14,7 @@ export const versionText = (text: string): string => (/^[\w.+-]{1,40}$/.test(tex
 
 /**
  * Lists the parties by a description of their runtime, so that equal ones share an entry.
- * @example listRuntimes(nodes, ({ program }) => program) // => '0.4.0 (Ada, Bob); 0.3.0 (Cy)'
+ * @example listRuntimes(nodes, ({ program }) => program) // => '1.1.0 (Ada, Bob); 1.0.0 (Cy)'
  */
 export function listRuntimes(parties: readonly NamedRuntime[], describe: (about: Runtime) => string = describeRuntime): string {
   const names = new Map<string, string[]>()

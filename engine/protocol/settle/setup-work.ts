@@ -13,7 +13,6 @@ export const FEE_LIMIT_FACTOR = 2n
 /** The default gas limit of Contract write. The check’s calls need less, but a node may fail to estimate a call that leaves much unused. */
 export const CALL_DELIVERY_GAS = 200_000
 
-const MIN_UPDATES = 20
 const TRANSFER = { gas: 21_000, transactions: 1, bytes: 128 }
 /** The first write to a first-generation feed, from which the setup derives the chain’s `deliveryMultiplier`. */
 const FIRST_DELIVERY = { gas: 48_000, reads: 2, writes: 2, newSlots: 2, bytes: 0 }
@@ -58,10 +57,4 @@ export function relayerWork(metering: Metering, registrars: number): Work {
   }
   const [first, second] = [firstFeed(1), firstFeed(2)]
   return sumWork([trial.feed, trial.signerSet, trial.firstValue, trialForwarder, { ...second, gas: Math.max(first.gas, second.gas) }])
-}
-
-/** Returns the work that releases up to 0.3.0 asked a relayer to be funded for. Scripts may still send only that much. */
-export function minimumRelayerWork(metering: Metering): Work {
-  const { feed, signerSet, firstValue, value } = feedWorks(metering, DEFAULT_COMMITTEE_SIZE, 1)
-  return sumWork([feed, signerSet, firstValue, repeatWork(MIN_UPDATES, value)])
 }

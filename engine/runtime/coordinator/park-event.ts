@@ -17,7 +17,7 @@ import type { PreparedRun } from '../runs/load'
 import { openItemsOf } from '../runs/open-items'
 import type { MemberRefusal } from './ask-members'
 
-/** Nodes before 0.4.0 report a pruned trigger as `not_on_chain`. So this parses what earlier releases send, and RPC nodes’ own errors. */
+/** Some faults only quote an RPC node’s own error, so that is parsed. */
 const isPruned = ({ code, message }: Pick<FaultData, 'code' | 'message'>): boolean =>
   code === 'event_pruned' ||
   code === 'block_pruned' ||

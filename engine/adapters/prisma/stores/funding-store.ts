@@ -22,8 +22,8 @@ const rowSchema = paymentSchema
 
 const unpaidSchema = z.object({
   rows: z.array(rowSchema),
-  /** The open items of failed reports on that chain that no payment points to, as earlier releases stored them. */
-  bareReports: z.array(z.object({ key: z.string().nullable(), cause: z.string().nullable(), remedy: z.string() })),
+  /** The open items of failed reports on that chain that no payment points to. */
+  bareReports: z.array(z.object({ key: z.string().nullable(), cause: z.string().nullable() })),
   /** The unfinished runs that have reports, if their version writes to the Safe module. */
   runs: z.array(z.object({ ...ofVersion, id: hex })),
   /** The time of the newest block in which a payment from the Safe is recorded. */
@@ -69,7 +69,7 @@ export const createFundingStore = (db: Database): FundingStore => ({
             from own join payment p on p.deployment_id = own.id left join open_item o on o.run_id = p.item_run_id and o.slot = p.item_slot
             where p.chain = ${chain} and p.safe = ${safe} and p.state in ('due', 'held')) one) as rows,
         (select coalesce(jsonb_agg(one), '[]') from (
-          select o.key, o.cause, o.remedy from own join open_item o on o.deployment_id = own.id
+          select o.key, o.cause from own join open_item o on o.deployment_id = own.id
             where o.closed_ms is null and o.chain = ${chain} and o.receiver = ${SAFE_CALLS_ADDRESS}
               and not exists (select from payment where item_run_id = o.run_id and item_slot = o.slot)) one) as "bareReports",
         (select coalesce(jsonb_agg(one), '[]') from (

@@ -13,8 +13,6 @@ export type OpenItemSelection = { runId: string; slot: number; resume?: true | u
 export interface OpenItemStore {
   /** Returns how many items it dismissed, or null, and dismisses none, if the selection covers more than its `total`. */
   dismissOpenItems(deployment: Hex, selection: OpenItemSelection, atMs: number): Promise<number | null>
-  /** Closes the items with these keys that runs before this one have opened. */
-  supersedeOpenItems(run: { deploymentId: Hex; number: number }, keys: readonly string[], atMs: number): Promise<void>
   /** Returns the running deployments in which a cause has got its first open item, or lost its last, since their incidents were recorded. */
   changedOpenItems(): Promise<Hex[]>
   /** Returns the open items with this key that any of `deployments` has. */
@@ -56,12 +54,6 @@ export const createOpenItemStore = (db: Database): OpenItemStore => ({
         where (item_run_id, item_slot) in (${placesOf(payments)})`
       return closed.length + payments.length
     }),
-  async supersedeOpenItems({ deploymentId, number }, keys, atMs) {
-    await db.openItem.updateMany({
-      where: { deploymentId, closedMs: null, key: { in: [...keys] }, runNumber: { lt: number } },
-      data: { closedMs: atMs, closedAs: 'superseded' },
-    })
-  },
   async openItemsWithKey(deployments, key) {
     return itemsSchema.parse(
       await db.$queryRaw`select deployment_id as id, run_id as run, slot from open_item

@@ -50,25 +50,12 @@ describe('what the runs of a job know of each other', () => {
     expect([await add('one', 'A'), await add('one', 'a'), await add('two', 'a')]).toEqual(['A', 'A', 'a'])
   })
 
-  test('a run supersedes the items of earlier runs, but neither its own nor a later run’s', async () => {
-    const { id, runs } = await addDeployment(client, { count: 3 })
-    for (const [at, reason] of ['earlier', 'own', 'later'].entries())
-      await store.advance({
-        run: runs[at].id,
-        from: ['settled'],
-        openItems: [{ ...triggerItem({ reason }), key: `job/${reason}` }],
-        atMs: 1,
-      })
-    await store.supersedeOpenItems(runs[1], ['job/earlier', 'job/own', 'job/later'], 50)
-    expect(await openReasons(id)).toEqual(['own', 'later'])
-  })
-
   test('an earlier run’s item counts for a run that was created before it closed', async () => {
     const { runs } = await addDeployment(client, { count: 2 })
     await store.advance({ run: runs[0].id, from: ['settled'], openItems: [{ ...triggerItem({ reason: '' }), key: 'job/a' }], atMs: 1 })
     const had = (at: number, createdMs: number) => store.hadOpenItem({ ...runs[at], createdMs }, 'job/a')
     expect([await had(1, 99), await had(0, 0)]).toEqual([true, false])
-    await store.supersedeOpenItems(runs[1], ['job/a'], 50)
+    await client.query(`update open_item set closed_ms = 50, closed_as = 'superseded' where run_id = $1`, [runs[0].id])
     expect([await had(1, 50), await had(1, 51)]).toEqual([true, false])
   })
 })

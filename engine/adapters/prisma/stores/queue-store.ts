@@ -35,8 +35,6 @@ export interface QueueStore {
   unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
   /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
   itemState(run: Hex, slot: number): Promise<{ canRetry: boolean; closedAs: string | null; remedy: string } | null>
-  /** Returns the keys of a deployment’s open items that start with `prefix`. */
-  openItemKeys(deployment: Hex, prefix: string): Promise<string[]>
   /** Whether an earlier run’s item with this key has been open at any time since a run was created. */
   hadOpenItem(run: { deploymentId: Hex; number: number; createdMs: number }, key: string): Promise<boolean>
   /** Stores a run that has already ended, whatever the deployment’s status. */
@@ -140,10 +138,6 @@ export const createQueueStore = (db: Database, sql: Sql): QueueStore => ({
   },
   itemState: (runId, slot) =>
     db.openItem.findUnique({ where: { runId_slot: { runId, slot } }, select: { canRetry: true, closedAs: true, remedy: true } }),
-  async openItemKeys(deploymentId, prefix) {
-    const where = { deploymentId, closedMs: null, key: { startsWith: prefix } }
-    return (await db.openItem.findMany({ where, select: { key: true } })).flatMap(({ key }) => key ?? [])
-  },
   async hadOpenItem({ deploymentId, number, createdMs }, key) {
     const where = { deploymentId, key, runNumber: { lt: number }, OR: [{ closedMs: null }, { closedMs: { gte: createdMs } }] }
     return (await db.openItem.findFirst({ where, select: { slot: true } })) !== null

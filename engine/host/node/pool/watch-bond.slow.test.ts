@@ -100,10 +100,13 @@ test.each([
   [200, JSON.stringify({ pool }), false],
   [200, '{"pool": null}', false],
   [401, '{}', false],
-])('if an older installation lists its operators with %i %s, a node without chains waits: %s', async (status, body, waits) => {
-  const server = await startLoopback((_, response) => response.writeHead(status).end(body))
-  onTestFinished(server.close)
-  const { risk, check } = restoreNode()
-  await check({ at: server.origin, rpc: {} }, undefined)
-  expect(risk()?.retry).toBe(waits ? true : undefined)
-})
+])(
+  'if no poll has named a pool, and the installation lists its operators with %i %s, a node without chains waits: %s',
+  async (status, body, waits) => {
+    const server = await startLoopback((_, response) => response.writeHead(status).end(body))
+    onTestFinished(server.close)
+    const { risk, check } = restoreNode()
+    await check({ at: server.origin, rpc: {} }, undefined)
+    expect(risk()?.retry).toBe(waits ? true : undefined)
+  },
+)

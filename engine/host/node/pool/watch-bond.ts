@@ -10,7 +10,7 @@ import { fetchPool, isBondChecked, readJoinedPool, recordBond, recordBondCheck }
 const INTERVAL_MS = 60 * 60_000
 const RETRY_MS = 15_000
 
-/** The pool in the installation’s last reply to a poll: null if it has none, and undefined if its release does not say. */
+/** The pool in the installation’s last reply to a poll: null if it has none, and undefined if no reply has said. */
 type PolledPool = PoolLocation | null | undefined
 
 /** Reads from the chain whether the key has a bond, and records that. It throws unless the result is all that the node can find out. */
@@ -37,7 +37,7 @@ async function checkBond({ folder, settings, polledPool, warn }: BondWatchDeps):
   }
 }
 
-/** An older installation that has no pool, or requires sign-in, will not name one later either. */
+/** An installation that has no pool, or requires sign-in, will not name one in its list of operators later either. */
 function nullUnlessTransient(error: unknown): null {
   if (Fault.from(error).retry) throw error
   return null

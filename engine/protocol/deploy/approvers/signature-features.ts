@@ -4,7 +4,7 @@ import { actMessage } from '../message'
 import { type ActContext, actBytes, textBytes } from '../verify-act'
 import { approvalMessage } from './approval'
 
-/** Whether an owner or approver signed any of these acts as a Ledger does. Releases before 0.4.0 refuse such a signature. */
+/** Whether an owner or approver signed any of these acts as a Ledger does. */
 export async function hasLedgerSignature(acts: readonly SignedAct[]): Promise<boolean> {
   const { isLedgerSignature } = await import('../signature')
   return acts.some(
@@ -14,7 +14,7 @@ export async function hasLedgerSignature(acts: readonly SignedAct[]): Promise<bo
   )
 }
 
-/** Whether an owner signed any of these acts with `personal_sign`. Releases before 0.5.0 accept that only from approvers. */
+/** Whether an owner signed any of these acts with `personal_sign`. */
 export async function hasPersonalSignature(acts: readonly SignedAct[], recover?: ActContext['recover']): Promise<boolean> {
   const { isPersonalSignature } = await import('../signature')
   // Scripts sign many acts with a key file. `recover` recognises those much faster than JavaScript can rule them out.

@@ -102,9 +102,9 @@ test('a moved feed does not fail the other feeds, but a missing grant does', () 
   expect(['feed_not_moved', 'safe_not_granted'].map(stateWith)).toEqual(['healthy', 'failing'])
 })
 
-test('an older server’s lost source degrades a deployment, and a failed run is shown before that', () => {
-  const old = { state: 'healthy', lostSources: [{}] }
-  expect(['succeeded', 'failed'].map((lastOutcome) => shownHealthOf({ ...old, lastOutcome }))).toEqual(['degraded', 'last_run_failed'])
+test('a failed run is shown before a degraded state', () => {
+  const degraded = { state: 'healthy', findings: [{ level: 'degraded' }] }
+  expect(['succeeded', 'failed'].map((lastOutcome) => shownHealthOf({ ...degraded, lastOutcome }))).toEqual(['degraded', 'last_run_failed'])
 })
 
 test('a symptom is on the card of its cause, and a stall that is found twice is listed once', () => {

@@ -66,7 +66,7 @@ async function keepSeals(task: VersionTask, deps: NodeDeps): Promise<void> {
   if (content.length > 0) await keep(task, 'seals', { rank: [act.nonce, content.length], content }, deps)
 }
 
-/** Records since when the node has kept calls. It lacks those from before its upgrade to 0.4.0, and those of earlier operators. */
+/** Records since when the node has kept calls. It lacks earlier ones, such as those of earlier operators. */
 function startCallLog(task: VersionTask, deps: NodeDeps): Promise<void> {
   const { journal, node, clock } = deps
   const { id, founders } = task.deployment

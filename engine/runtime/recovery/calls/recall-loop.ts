@@ -1,18 +1,15 @@
 import { mapConcurrent } from '../../async/map-concurrent'
 import { type PollLoop, startPollLoop } from '../../async/poll-loop'
-import { nextAttemptMs, type RetrySchedule } from '../../async/retry-schedule'
 import { markProgress } from '../../async/stuck-loops'
 import { untilAborted } from '../../async/wait-at-most'
 import type { RuntimeDeps } from '../../deps'
 import { checkPaydays } from '../../paydays/check-paydays'
 import { reviewUnpaidPayments } from '../../runs/safe/review-unpaid'
 import { restoredMsOf } from '../watermark'
-import { adoptReleasedItems } from './adopt-released-items'
 import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
 
 const INTERVAL_MS = 5_000
-const ADOPTION_RETRIES: RetrySchedule = { firstBackoffMs: INTERVAL_MS, maxBackoffMs: 600_000 }
 
 /** Recalls the calls of transferred and restored deployments, and checks the calls, paydays and unpaid payments. It is idempotent. */
 export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
@@ -31,15 +28,7 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
 /** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */
 export function startRecallLoop(deps: RuntimeDeps): PollLoop {
   const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
-  let adoptionMs: number | null = 0
-  let tries = 0
   return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {
-    // Adoption comes first, because the check of a recovered call updates only an item that has its payments.
-    if (adoptionMs !== null && deps.clock.nowMs() >= adoptionMs) {
-      const isComplete = await untilAborted(signal, adoptReleasedItems(deps, signal))
-      tries += 1
-      adoptionMs = isComplete ? null : nextAttemptMs(ADOPTION_RETRIES, { nowMs: deps.clock.nowMs(), tries })
-    }
     await untilAborted(signal, reconcileCalls(deps, signal))
     return INTERVAL_MS
   })

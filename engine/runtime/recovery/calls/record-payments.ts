@@ -15,7 +15,7 @@ import { recordFailure } from '../../runs/safe/record-failure'
 
 /**
  * Records the payments of a recovered call before its item is first opened, and returns whether to store the item. It needs none if they are
- * all settled. An earlier release’s item stays as it is until it is adopted, because its new key would close it while it has no payments.
+ * all settled. An open item without payments stays as it is, because its new key would close it.
  */
 export async function recordRecoveredPayments(deps: RuntimeDeps, call: KeptCall, holder: NewRun, item: NewOpenItem): Promise<boolean> {
   const { store } = deps

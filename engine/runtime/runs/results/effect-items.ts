@@ -4,7 +4,7 @@ import { RUN_KINDS } from '../../../protocol/record/run-status'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import { dependsOnWrite } from './write-results'
 
-/** Released clients accept slots up to 1,000,000, and those of reports stay below 512,000: 256 for each of at most 2,000 bricks. */
+/** The API accepts slots up to 1,000,000, and those of reports stay below 512,000: 256 for each of at most 2,000 bricks. */
 const FIRST_EFFECT_SLOT = 900_000
 const RESEND_REMEDY = 'Fix the cause, then choose Send again on the run’s page.'
 

@@ -9,7 +9,7 @@ const catalogue = catalogueOf(bricks)
 const bundle = bundleOf(manualCallsGraph(depositSettings(), { amount: '1' }))
 const fault = { code: 'bad_input', message: 'The amount is negative.', remedy: 'Correct it.' }
 function itemsOf(trace: object, hadItem: boolean) {
-  const store = { changePayments: async (_job, _keys, _atMs, change) => change([], new Set()), openItemKeys: async () => [] }
+  const store = { changePayments: async (_job, _keys, _atMs, change) => change([], new Set()) }
   const deps = { store: { ...store, hadOpenItem: async () => hadItem }, clock: { nowMs: () => 0 }, catalogue }
   return recordFaults(deps, { run: { kind: 'schedule' }, bundle }, { traces: { pay: { inputs: { amount: '1' }, ...trace } } })
 }

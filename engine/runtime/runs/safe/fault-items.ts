@@ -10,7 +10,6 @@ import type { RuntimeDeps } from '../../deps'
 import type { PreparedRun } from '../load'
 import { isPolledBy, paymentJobOf } from './list-job'
 import { recordFailure } from './record-failure'
-import { supersedeReleasedItems } from './record-readings'
 
 /** The item that a run’s Safe steps open by failing before they have a report, and the earlier such items that they replace. */
 export interface FaultItems {
@@ -56,7 +55,6 @@ export async function recordFaults(
   let hasPayments = false
   for (const { account, requests } of failed) {
     hasPayments = (await recordFailure(deps, paymentJobOf(run, account), { run, item, isPolled: true, requests })) || hasPayments
-    await supersedeReleasedItems(deps, run, account, requests)
   }
   const withKey = (key: string, ...advice: string[]) => [{ ...item, key, remedy: [item.remedy, ...advice].join(' ') }]
   const missed = failed.find(({ needsOwner }) => needsOwner)

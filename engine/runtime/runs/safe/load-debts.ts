@@ -3,7 +3,6 @@ import type { SettleAccount } from '../../../../bricks/kit'
 import type { UnpaidOfSafe } from '../../../adapters/prisma/store'
 import { type Debt, isPayableReport, needsFunds } from '../../../protocol/payments/funding'
 import { FIRST_OWN_SLOT } from '../../../protocol/payments/payment'
-import { readReleasedShortfall } from '../../../protocol/payments/released-shortfall'
 import { transfersOf } from '../../../protocol/payments/transfers'
 import { batchOf } from '../../../protocol/settle/safe-batch/batch'
 import { jobKeyOf, repeatedKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
@@ -123,8 +122,6 @@ async function loadCallsWithoutIds(
 }
 
 /** Whether the item of a report that has no rows may stand for a payment from this Safe. Its amount is then unknown. */
-function mayNeedFunds({ chain, safe }: SafeRef, { key, cause, remedy }: UnpaidOfSafe['bareReports'][number]): boolean {
-  const released = readReleasedShortfall(remedy)
-  if (released) return released.safe === safe
+function mayNeedFunds({ chain, safe }: SafeRef, { key, cause }: UnpaidOfSafe['bareReports'][number]): boolean {
   return isPayableReport(cause) && (key === null || key.includes(`/${chain}/${safe}/`))
 }

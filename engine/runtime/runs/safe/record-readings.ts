@@ -6,14 +6,12 @@ import type { TailResult } from '../../../protocol/attest/evaluate-tail'
 import { applyDone, type DoneId } from '../../../protocol/payments/apply-done'
 import { applyReading, type Reading } from '../../../protocol/payments/apply-reading'
 import { UNREAD } from '../../../protocol/payments/claim-reports'
-import type { Hold, PaymentJob, PaymentRequest } from '../../../protocol/payments/payment'
-import { coveredReleasedKeys } from '../../../protocol/payments/released-items'
+import type { Hold } from '../../../protocol/payments/payment'
 import { requestOf } from '../../../protocol/payments/requests'
 import { usedIdAdvice, withDescription } from '../../../protocol/payments/texts'
 import { batchOf, isKeyed } from '../../../protocol/settle/safe-batch/batch'
 import { leaveOutAdvice } from '../../../protocol/settle/safe-batch/explain'
 import type { HeldRow } from '../../../protocol/settle/safe-batch/fit-rows'
-import { jobKeyOf } from '../../../protocol/settle/safe-batch/item-keys'
 import { SHORT_OF_FUNDS } from '../../../protocol/settle/safe-batch/short-of-funds'
 import { accountOf } from '../../../workflow/compile/accounts'
 import { accountItemsOf } from '../../../workflow/compile/pay-list/account-items'
@@ -98,19 +96,4 @@ async function saveReading(
   await deps.store.changePayments(job, [...keys], atMs, (stored, activeRuns) =>
     applyReading(applyDone(job, stored, done, atMs), activeRuns, { ...reading, run, atMs }),
   )
-  // A due row has no open item until its run ends, so it replaces an earlier one only then.
-  const accounted = reading.requests.filter(({ key, hold }) => hold !== undefined || reading.records.has(key))
-  await supersedeReleasedItems(deps, run, account, accounted)
-}
-
-/** Closes the items of earlier releases whose payments all have rows now. */
-export async function supersedeReleasedItems(
-  { store, clock }: Pick<Deps, 'store' | 'clock'>,
-  run: PreparedRun['run'],
-  account: Omit<PaymentJob, 'deployment'>,
-  requests: readonly PaymentRequest[],
-): Promise<void> {
-  const jobKey = jobKeyOf(account)
-  const covered = coveredReleasedKeys(jobKey, await store.openItemKeys(run.deploymentId, `${jobKey}/`), requests)
-  if (covered.length > 0) await store.supersedeOpenItems(run, covered, clock.nowMs())
 }

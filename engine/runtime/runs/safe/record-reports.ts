@@ -17,7 +17,6 @@ import { isStepPolled, paymentJobOf } from './list-job'
 import { type FinalRecord, readKeys, readKeysPaidIn } from './read-module'
 import { recordDone } from './record-done'
 import { recordFailure } from './record-failure'
-import { supersedeReleasedItems } from './record-readings'
 
 /** A report to the Safe module at the end of its run. */
 interface EndedReport {
@@ -51,8 +50,6 @@ export async function recordReports(
     const done = reports.flatMap((report) => doneIdsOf(loaded, requestsOf(report, names), records, transactions))
     if (done.length > 0) await recordDone(deps, job, done)
     const list = outcome.lists?.get(node)
-    const listed = list ? list.rows.map((row) => requestOf(row, [], '')) : requestsOf(first, names)
-    await supersedeReleasedItems(deps, run, job, listed)
 
     const isPolled = isStepPolled(deps, loaded, node, list)
     const hasStateIds = paymentIdOf(bundle.content, deps.catalogue, node)?.main?.origin === 'state'

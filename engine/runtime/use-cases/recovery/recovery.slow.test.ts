@@ -179,20 +179,20 @@ test('a transferred deployment opens a chain with its first installation’s id 
   expect(await runOnce(next, id)).toMatchObject({ status: 'settled', prepared: { targets: { write: [{ setVersion: 1 }] } } })
 
   const { store } = next.deps
-  const items = ({ deps }: TestHome) => deps.store.openItemKeys(id, 'settings_lost')
+  const items = ({ deps }: TestHome) => deps.store.openItemsWithKey([id], 'settings_lost')
   async function scan(scope = 'full', daysLater = 0) {
     const clock = { ...next.deps.clock, nowMs: () => next.deps.clock.nowMs() + daysLater * 86_400_000 }
     const readings = await lostSettingsCheck.plan({ ...next.deps, clock }, await store.deploymentActivity([id]), scope)
     return (await Promise.all(readings.map((reading) => reading.read([])))).flat().map(({ headline }) => headline)
   }
-  expect([await items(first), await items(next)]).toEqual([[], ['settings_lost']])
+  expect([await items(first), await items(next)]).toMatchObject([[], [{ id }]])
   expect(await scan('full', 8)).toEqual(['This recovered deployment has no alert channel and no gas budget.'])
   // No work is lost, so the deployment is not failing, and the alert about open items is left for a real one.
   expect([(await store.deploymentActivity([id]))[0].openItems, await store.changedOpenItems()]).toEqual([[], []])
   await next.installation.engine.putDestination(owner.key, null, { channel: 'webhook', url: base.installation.source.origin })
   expect(await scan()).toEqual(['This recovered deployment has no gas budget.'])
   await store.saveGasBudget({ chain: 'eip155:31337', kind: 'all', subject: '', weiPerDay: 1n }, 0)
-  expect([await scan('page'), await items(next)]).toEqual([[], ['settings_lost']])
+  expect([await scan('page'), await items(next)]).toMatchObject([[], [{ id }]])
   expect([await scan(), await items(next)]).toEqual([[], []])
 })
 

@@ -1,19 +1,17 @@
 import type { Hex } from 'viem'
-import { applyListAdoption } from '../../../protocol/payments/apply-list-adoption'
 import type { PaymentJob } from '../../../protocol/payments/payment'
 import { isListOfEveryRun } from '../../../workflow/compile/polled-payment'
-import type { RuntimeDeps } from '../../deps'
 import { loadVersion, withVersion } from '../../runs/load'
 import { isStepPolled, stepOfJob } from '../../runs/safe/list-job'
+import { applyListAdoption } from './apply-list-adoption'
+import type { MigrationDeps } from './find-payments'
 import { readUsedKeys } from './read-used-keys'
 
-type Deps = Pick<RuntimeDeps, 'store' | 'catalogue' | 'chains' | 'clock'>
-
 /**
- * Hands the migrated rows of a list that a trigger only starts over to that list. The migration takes them for the rows of a message, because
+ * Hands the migrated rows of a list that a trigger only starts over to that list. The SQL migration takes them for the rows of a message, because
  * SQL cannot analyse a workflow. `version` is the deployment’s newest.
  */
-export async function adoptListRows(deps: Deps, job: PaymentJob, version: number): Promise<void> {
+export async function adoptListRows(deps: MigrationDeps, job: PaymentJob, version: number): Promise<void> {
   const { store, catalogue, clock } = deps
   const { content } = (await loadVersion(deps, job.deployment, version)).bundle
   const node = stepOfJob(content, job)
@@ -31,7 +29,7 @@ export async function adoptListRows(deps: Deps, job: PaymentJob, version: number
   )
 }
 
-async function hasPolledJob(deps: Deps, id: Hex, job: PaymentJob): Promise<boolean> {
+async function hasPolledJob(deps: MigrationDeps, id: Hex, job: PaymentJob): Promise<boolean> {
   const run = await deps.store.run(id)
   if (!run) return false
   const loaded = await withVersion(deps, run)

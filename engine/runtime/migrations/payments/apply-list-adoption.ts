@@ -1,9 +1,9 @@
 import type { Hex } from 'viem'
+import { hasId, isDone, type Payment } from '../../../protocol/payments/payment'
+import { PaymentRows } from '../../../protocol/payments/payment-rows'
+import { ROW_DROPPED } from '../../../protocol/payments/texts'
+import { CHANGED } from '../../../protocol/payments/variants'
 import { isUsedOtherwise, type UsedKeys } from './apply-adoption'
-import { hasId, isDone, type Payment } from './payment'
-import { PaymentRows } from './payment-rows'
-import { ROW_DROPPED } from './texts'
-import { CHANGED } from './variants'
 
 /** The runs of an earlier release that have read a polled list, although their rows were stored as those of a message. */
 interface ListAdoption {

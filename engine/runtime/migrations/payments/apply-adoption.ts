@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
-import type { KeyRecord } from '../settle/safe-batch/batch'
-import { applyFailure, type Failure } from './apply-failure'
-import { hasId, isDone, type Payment, type PaymentRequest } from './payment'
-import { ROW_DROPPED } from './texts'
+import { applyFailure, type Failure } from '../../../protocol/payments/apply-failure'
+import { hasId, isDone, type Payment, type PaymentRequest } from '../../../protocol/payments/payment'
+import { ROW_DROPPED } from '../../../protocol/payments/texts'
+import type { KeyRecord } from '../../../protocol/settle/safe-batch/batch'
 
 /** The failed report of an earlier release. `hasLaterRun` means that its ids may have left their list since. */
 export type Adoption = Failure & { hasLaterRun: boolean; records: UsedKeys }

@@ -1,7 +1,7 @@
-import type { UsedKeys } from '../../../protocol/payments/apply-adoption'
 import { hasId, type Payment, type PaymentJob } from '../../../protocol/payments/payment'
 import { chainOf, type RuntimeDeps } from '../../deps'
 import { readRecords } from '../../runs/safe/read-module'
+import type { UsedKeys } from './apply-adoption'
 
 /** Reads which of these payments’ ids are used in the latest block. @throws if the chain cannot be read. */
 export async function readUsedKeys(
