@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { type Brick, type PortValues, parseLossless } from '../kit'
+import { type PortValues, parseLossless } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v1 from './v1'
 
 async function send(config: object, inputs: PortValues, status = 200) {
   const { http, asked } = fakeHttp(() => ({ status }))
@@ -29,26 +28,31 @@ test('broken JSON shows in a dry run, which sends nothing, and a refusal is a fa
 })
 
 describe('a 200 response with a field named error', () => {
-  async function perform(version: Brick, ignoreBodyErrors: string[], settings = {}, status = 200) {
+  async function perform(ignoreBodyErrors: string[], settings = {}, status = 200) {
     const { http } = fakeHttp(() => ({ status, body: '{"id":7,"error":"sensor 2 hit its rate limit"}' }))
     const context = { inputs: {}, host: { http }, deployment: '0x01', run: '0x02', idempotencyKey: 'key', nowMs: 0 } as const
-    return version.effect?.perform({ ...context, ignoreBodyErrors, config: version.config.parse(settings) })
+    return brick.effect?.perform({ ...context, ignoreBodyErrors, config: brick.config.parse(settings) })
   }
 
-  test('fails in version 1, and the remedy names the host to list', async () => {
-    await expect(perform(v1, ['example.com', 'api.example.com:8443'])).rejects.toMatchObject({
+  const following = { followInstallation: true }
+
+  test('fails if the installation that it follows does not list the host, which the remedy names', async () => {
+    await expect(perform(['example.com', 'api.example.com:8443'], following)).rejects.toMatchObject({
       code: 'receiver_refused',
       remedy: expect.stringContaining('add api.example.com to PHAT_IGNORE_BODY_ERRORS'),
     })
   })
 
-  test.each(['api.example.com', 'api.example.com:443', '*'])('counts as sent in version 1 if the installation lists %s', async (host) => {
-    expect(await perform(v1, [host])).toMatch(/^Sent to .* was ignored: .*sensor 2/)
-    await expect(perform(v1, [host], {}, 503)).rejects.toMatchObject({ code: 'http_server' })
-  })
+  test.each(['api.example.com', 'api.example.com:443', '*'])(
+    'counts as sent if the installation that it follows lists %s',
+    async (host) => {
+      expect(await perform([host], following)).toMatch(/^Sent to .* was ignored: .*sensor 2/)
+      await expect(perform([host], following, 503)).rejects.toMatchObject({ code: 'http_server' })
+    },
+  )
 
-  test('follows only the brick’s own setting in version 2', async () => {
-    await expect(perform(brick, ['*'])).rejects.toMatchObject({ remedy: expect.stringContaining('“Ignore errors in the response body”') })
-    expect(await perform(brick, [], { ignoreBodyErrors: true })).toMatch(/^Sent to/)
+  test('follows only the brick’s own setting by default', async () => {
+    await expect(perform(['*'])).rejects.toMatchObject({ remedy: expect.stringContaining('“Ignore errors in the response body”') })
+    expect(await perform([], { ignoreBodyErrors: true })).toMatch(/^Sent to/)
   })
 })

@@ -1,4 +1,5 @@
 import { formatCount, type InputTypes, isPrice, type PortValues } from '../kit'
+import { withPlainNumbers } from '../kit/json/plain-numbers'
 import { timesAsDates } from '../kit/time/times-as-dates'
 import type { NotifyConfig } from './config'
 import { ESCAPES, fillTemplate } from './template'
@@ -13,8 +14,11 @@ export interface Message {
   cutNotice?: string | undefined
 }
 
-/** Fills in the templates of a notification, and fits the result to its channel. */
-export type Compose = (context: { config: NotifyConfig; inputs: PortValues; inputTypes?: InputTypes | undefined }) => Message
+interface Context {
+  config: NotifyConfig
+  inputs: PortValues
+  inputTypes?: InputTypes | undefined
+}
 
 /** A maximum length in Unicode code points, which is how Discord and Telegram count. */
 interface LengthLimit {
@@ -31,11 +35,14 @@ const TEXT_LIMITS: Partial<Record<NotifyConfig['channel'], LengthLimit>> = {
 /** RFC 5322 allows 998 characters in a line, including “Subject: ”. */
 const SUBJECT_LIMIT: LengthLimit = { label: 'An e-mail subject', max: 989 }
 
-/** Prints times as dates, and cuts only what exceeds the channel’s own limit. */
-export const compose: Compose = ({ config: { channel, message, subject }, inputs, inputTypes }) => {
+/** Fills in the templates of a notification. It prints times as dates, and cuts only what exceeds the channel’s own limit. */
+export function compose({ config: { channel, message, subject }, inputs, inputTypes }: Context): Message {
   // A price by itself is printed as its amount and pair, without its time.
   const values = Object.fromEntries(
-    Object.entries(inputs).map(([port, value]) => [port, isPrice(value) ? value : timesAsDates(inputTypes?.[port], value)]),
+    Object.entries(inputs).map(([port, value]) => [
+      port,
+      isPrice(value) ? value : timesAsDates(inputTypes?.[port], withPlainNumbers(value)),
+    ]),
   )
   const body = truncate(fillTemplate(message, values, ESCAPES[channel]), TEXT_LIMITS[channel])
   const heading = truncate(channel === 'email' ? fillTemplate(subject, values).replace(/\s+/g, ' ') : '', SUBJECT_LIMIT)

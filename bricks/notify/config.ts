@@ -1,6 +1,10 @@
 import * as z from 'zod'
 import { authSettings, durationSetting } from '../kit'
+import { accessSettings } from '../kit/access/settings'
 import { httpUrl } from '../kit/standards/url/http-url'
+
+export const EXAMPLE_URL = 'https://hooks.example.com/phat'
+export const EXAMPLE_SERVER = 'smtp.example.com:587'
 
 /** Where a notification goes. */
 export const CHANNELS = ['webhook', 'slack', 'discord', 'telegram', 'email'] as const
@@ -21,7 +25,7 @@ export const notifyConfig = z.object({
     .max(2000)
     .default('The agreed value is {{value}}.')
     .meta({ title: 'Message', widget: 'text', description: 'Each {{name}} placeholder adds an input with that name.' }),
-  url: httpUrl('Enter a full URL, such as https://hooks.example.com/phat.').max(2000).default('https://hooks.example.com/phat').meta({
+  url: httpUrl('Enter a full URL, such as https://hooks.example.com/phat.').max(2000).default(EXAMPLE_URL).meta({
     title: 'URL',
     widget: 'url',
     exampleDefault: 'endpoint',
@@ -29,6 +33,13 @@ export const notifyConfig = z.object({
     description: 'The webhook URL. Put any token that it contains in a secret.',
   }),
   ...authSettings(),
+  ...accessSettings(authSettings().auth),
+  skipConfirmation: z.boolean().optional().meta({
+    title: 'Skip the confirmation',
+    widget: 'toggle',
+    advanced: true,
+    description: 'Counts a message as sent before Discord has stored it. Use it for a compatible service that sends no confirmation.',
+  }),
   token: z
     .string()
     .max(200)
@@ -43,7 +54,7 @@ export const notifyConfig = z.object({
     .string()
     .max(260)
     .regex(/^(?:[a-z0-9.-]+|\[[0-9a-f:.]+\]):[1-9]\d{0,4}$/, 'Enter the host and port in lower case, such as smtp.example.com:587.')
-    .default('smtp.example.com:587')
+    .default(EXAMPLE_SERVER)
     .meta({ title: 'Mail server', widget: 'text', exampleDefault: 'endpoint', description: 'The SMTP host and port.' }),
   security: z
     .enum(['starttls', 'tls', 'none'])

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
-import { type Brick, type EffectContext, type Host, inputPorts } from '../kit'
+import { type EffectContext, type Host, inputPorts } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import notify from '.'
 import type { NotifyConfig } from './config'
-import v1 from './v1'
 
 const DISCORD_MESSAGE = '{"type":0,"content":"Hi","flags":0,"id":"1322944010853646398","channel_id":"9","webhook_id":"123"}'
 const codes = (config: object) => notify.check?.({ config: notify.config.parse(config), inputs: {} }).map(({ code }) => code)
@@ -20,11 +19,10 @@ async function perform(
   config: object,
   more: Partial<EffectContext<NotifyConfig, 'http' | 'mail'>> = {},
   answer: Parameters<typeof fakeHttp>[0] = () => ({ body: DISCORD_MESSAGE }),
-  brick: Brick = notify,
 ) {
   const { http, asked } = fakeHttp(answer)
   const { sent, mail: lent } = mail()
-  const line = await brick.effect?.perform({
+  const line = await notify.effect?.perform({
     config: notify.config.parse(config),
     inputs: { value: '1999.25' },
     host: { http, mail: lent },
@@ -74,11 +72,6 @@ it('lets no value hide a link or set type in Discord, and leaves addresses and t
   expect(await say('*a* _b_ `c` ||d||\n# e\n-5.2')).toBe('**Now** \\*a\\* \\_b\\_ \\`c\\` \\|\\|d\\|\\|\n\\# e\n-5.2')
 })
 
-it('in version 1, sends a long text that is cut in the middle of a sign', async () => {
-  const { asked } = await perform({ message: '{{value}}' }, { inputs: { value: `${'a'.repeat(1899)}${'😀'.repeat(9)}` } }, undefined, v1)
-  expect(JSON.parse(asked[0]?.body ?? '')).toMatchObject({ message: `${'a'.repeat(1899)}\ufffd…` })
-})
-
 it('speaks to each service as it wants to be spoken to', async () => {
   const url = 'https://hooks.slack.com/services/{secret:SLACK_HOOK}'
   expect((await perform({ channel: 'slack', url })).asked).toMatchObject([{ url, body: '{"text":"The agreed value is 1999.25."}' }])
@@ -108,12 +101,10 @@ it('waits for Discord to store the message, and keeps the other parameters of th
   await expect(perform({ channel: 'discord', url }, {}, () => ({ status: 204 }))).rejects.toMatchObject({ code: 'notify_refused' })
 })
 
-it('offers the newest version to every earlier one that posts to Discord', () => {
-  const differing = (channel: string) =>
-    notify.earlier
-      .filter(({ config, replaced }) => replaced.differs(config.parse({ channel, message: 'Hi' })))
-      .map(({ version }) => version)
-  expect([differing('discord'), differing('slack')]).toEqual([[1, 2, 3], []])
+it('needs no confirmation from Discord if that is skipped', async () => {
+  const url = 'https://chat.example.com/api/webhooks/123/{secret:HOOK}'
+  const sent = await perform({ channel: 'discord', url, skipConfirmation: true }, {}, () => ({ status: 204 }))
+  expect(sent).toMatchObject({ line: 'Sent to chat.example.com.', asked: [{ url }] })
 })
 
 it('says why it was not taken', async () => {

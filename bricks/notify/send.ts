@@ -1,17 +1,12 @@
 import { canonicalJson, type EffectContext, Fault, type HttpRequest, hostOf, withAuth } from '../kit'
+import { receiptRulesOf } from '../kit/access/error-rules'
+import { withAccess } from '../kit/access/with-access'
 import { installationPolicy, sendRequest } from '../kit/messages/send-request'
 import type { Message } from './compose'
 import type { NotifyConfig } from './config'
 import { sendMail } from './send-mail'
 
 type Context = EffectContext<NotifyConfig, 'http' | 'mail'>
-
-/** How a version of the brick sends. With `waitsForDiscord`, only Discord’s reply with the stored message counts as a confirmation. */
-export interface SendRules {
-  waitsForDiscord: boolean
-  /** Whether a webhook’s error field that holds only empty values is no error. */
-  ignoresEmptyErrors: boolean
-}
 
 const TELEGRAM = 'api.telegram.org'
 const MAX_REPLY_BYTES = 65_536
@@ -34,26 +29,22 @@ export function secretTexts(config: NotifyConfig): string[] {
  * Sends one notification and returns where it went. Retries carry the same idempotency key. @throws {Fault} `notify_refused`, and those of
  * the host.
  */
-export async function send(context: Context, message: Message, rules: SendRules): Promise<string> {
+export async function send(context: Context, message: Message): Promise<string> {
   const { config } = context
-  const caveat = config.channel === 'email' ? await sendMail(context, message) : await sendHttp(context, message, rules)
+  const caveat = config.channel === 'email' ? await sendMail(context, message) : await sendHttp(context, message)
   return [`Sent to ${destinationHost(config)}.`, caveat, message.cutNotice].filter(Boolean).join(' ')
 }
 
 /** Posts a notification, and returns a sentence on what the reply leaves unknown, if anything. */
-async function sendHttp(
-  context: Context,
-  message: Message,
-  { waitsForDiscord, ignoresEmptyErrors }: SendRules,
-): Promise<string | undefined> {
-  const { channel, url } = context.config
-  const options = {
-    code: 'notify_refused',
-    ...(channel === 'webhook' ? { bodyErrors: { ...installationPolicy(context, url), ignoresEmptyErrors } } : { rejectsHtml: true }),
-  }
-  const waits = channel === 'discord' && waitsForDiscord
+async function sendHttp(context: Context, message: Message): Promise<string | undefined> {
+  const { config, host } = context
+  const { channel, url } = config
+  const bodyErrors = channel === 'webhook' ? installationPolicy(context, url) : undefined
+  const http = bodyErrors ? withAccess(host.http, config, { errorRules: receiptRulesOf(bodyErrors.isIgnored) }) : host.http
+  const options = { code: 'notify_refused', ...(bodyErrors ? { bodyErrors } : { rejectsHtml: true }) }
+  const waits = channel === 'discord' && !config.skipConfirmation
   const request = { ...requestOf(context, message), ...(waits && { url: withWait(url) }) }
-  const { reply, caveat } = await sendRequest(context.host.http, request, options)
+  const { reply, caveat } = await sendRequest(http, request, options)
   if (waits && !/"id"\s*:\s*"\d+"/.test(reply.body))
     throw new Fault('notify_refused', 'Discord did not confirm the message.', {
       remedy: 'Check that the URL is the one that Discord shows for the webhook.',

@@ -1,7 +1,8 @@
 import * as z from 'zod'
 import { type CallerAnswer, defineBrick, durationSetting, type PortValues } from '../kit'
 import { bodyOf, bodyPreview, isJson } from '../kit/http/body'
-import { addPlainDigits } from '../kit/releases/plain-digits'
+import { withPlainNumbers } from '../kit/json/plain-numbers'
+import { migrate } from './migrate'
 
 const config = z.object({
   status: z.int().min(200).max(599).default(200).meta({ title: 'Status', widget: 'number' }),
@@ -17,12 +18,17 @@ const WITHOUT_BODY = [204, 205, 304]
 
 function answerOf({ status }: z.output<typeof config>, { body }: PortValues): CallerAnswer {
   const contentType = typeof body === 'string' && !isJson(body) ? 'text/plain; charset=utf-8' : 'application/json'
-  return { status, contentType, body: body === undefined || WITHOUT_BODY.includes(status) ? '' : bodyOf(body, contentType) }
+  return {
+    status,
+    contentType,
+    body: body === undefined || WITHOUT_BODY.includes(status) ? '' : bodyOf(withPlainNumbers(body), contentType),
+  }
 }
 
-const v1 = defineBrick({
+export default defineBrick({
   id: 'respond',
-  version: 1,
+  version: 2,
+  migrate,
   kind: 'effect',
   title: 'Respond',
   summary: 'Sends the agreed result to the webhook’s caller as the HTTP response.',
@@ -61,5 +67,3 @@ const v1 = defineBrick({
     answer: { withinMs: ({ withinMs }) => withinMs, of: answerOf },
   },
 })
-
-export default addPlainDigits(v1, () => 'json')

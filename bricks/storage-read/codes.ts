@@ -8,8 +8,8 @@ export const codes = {
   content_unproven: {
     title: 'The content cannot be verified',
     cause:
-      'The content could not be checked against its CID. The gateway sent a plain file instead of a verifiable archive (CAR), and no standard way of hashing that file gives the CID. Versions 1 to 4 of the brick never request a CAR.',
-    remedy: 'Upgrade the brick to the newest version, and use a gateway that serves CARs, such as your own IPFS node.',
+      'The content could not be checked against its CID. The gateway sent a plain file instead of a verifiable archive (CAR), and no standard way of hashing that file gives the CID.',
+    remedy: 'Use a gateway that serves CARs, such as your own IPFS node.',
   },
   content_malformed: {
     title: 'The IPFS file is malformed',
@@ -28,14 +28,13 @@ export const codes = {
   },
   bad_cid: {
     title: 'The CID is invalid',
-    cause: 'The text is not a valid IPFS content ID, or its path is invalid. Versions 1 to 4 of the brick accept no path.',
-    remedy: 'Enter a CID such as bafkrei… or Qm…. For a path, upgrade the brick to the newest version.',
+    cause: 'The text is not a valid IPFS content ID, or its path is invalid.',
+    remedy: 'Enter a CID such as bafkrei… or Qm…, optionally with a path.',
   },
   cid_unsupported: {
     title: 'The CID is not supported',
-    cause:
-      'The CID uses a hash other than sha2-256, or a codec that is not a file. Version 1 of the brick also cannot read files of several blocks.',
-    remedy: 'Add the file with the defaults of “ipfs add”, and upgrade the brick to the newest version.',
+    cause: 'The CID uses a hash other than sha2-256, or a codec that is not a file.',
+    remedy: 'Add the file with the defaults of “ipfs add”, and use that CID.',
   },
   bad_arweave_id: {
     title: 'The Arweave ID is invalid',
@@ -64,7 +63,7 @@ export const codes = {
   },
   gateway_retired: {
     title: 'The IPFS gateway is retired',
-    cause: 'ipfs.io and dweb.link have served only browsers since 21 September 2026. Versions 1 to 3 of the brick default to ipfs.io.',
+    cause: 'ipfs.io and dweb.link have served only browsers since 21 September 2026.',
     remedy: 'Enter the gateway of your pinning service or of your own IPFS node, and deploy the workflow again.',
   },
   too_many_gateways: {

@@ -5,7 +5,6 @@ import { createDemoHttp } from '../../engine/simulator/market'
 import { LosslessNumber, type PortValues } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import storageRead from '.'
-import v1 from './v1'
 
 const url = 'https://bucket.s3.example.com/report.json'
 const abc = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'
@@ -102,10 +101,6 @@ describe('settings', () => {
   ])('%j with %j wired give %j', (more, inputs, codes) => {
     expect(storageRead.check?.({ config: config(more), inputs }).map(({ code }) => code)).toEqual(codes)
   })
-  it('of an earlier version keep the retired default gateway, with a warning', () => {
-    const issues = v1.check?.({ config: v1.config.parse({ from: 'ipfs', cid: raw }), inputs: {} })
-    expect(issues).toMatchObject([{ code: 'gateway_retired', severity: 'warning' }])
-  })
   it('permit the host that is read alone, and keys only where they are used', () => {
     expect(storageRead.permissions?.(config({}))).toEqual({ hosts: ['bucket.s3.example.com'] })
     expect(storageRead.permissions?.(config({ from: 'ipfs', gateway, access: 'signed' }))).toEqual({ hosts: ['market.demo.invalid'] })
@@ -168,11 +163,4 @@ describe('a refusal of the store', () => {
     const fault = await runBrick(storageRead, { config: { url, retries: 0 }, http: fakeHttp(answer).http }).catch((error) => error)
     expect(fault.message).toBe('bucket.s3.example.com answered 403.')
   })
-})
-
-it('is called changed in version 1 alone when a file has several blocks', () => {
-  const differs = (config: object) => v1.replaced.differs(v1.config.parse(config))
-  expect(differs({ from: 'ipfs', cid: file })).toContain('several blocks')
-  expect(differs({ from: 'ipfs', cid: raw })).not.toContain('several blocks')
-  expect(differs({})).toContain('stored bytes')
 })

@@ -1,46 +1,64 @@
-import { defineBrick, formatDuration, hostOf, ioLimits, requireExamples, secretNames } from '../kit'
+import { defineBrick, formatDuration, hostOf, ioLimits, orFallback, secretNames } from '../kit'
 import { identityOfUrl } from '../kit/sources/identity'
 import { parseUrl } from '../kit/standards/url/url'
 import { readLimits } from '../kit/storage/read-document'
-import { commonConditions, commonFields, inputPorts, outputPorts } from './common'
-import { type FailoverStorageReadConfig, failoverStorageReadConfig } from './config'
-import { checkSettings, permissionsOf, readPlainFile } from './definition'
+import { codes } from './codes'
+import { type StorageReadConfig, storageReadConfig } from './config'
+import { migrate } from './migrate'
 import { addressOf, checkNetworkSettings, gatewaysOf, readFromNetwork } from './network'
-import v1 from './v1'
-import v2 from './v2'
-import v3 from './v3'
-import v4 from './v4'
+import { checkObjectSettings, objectPermissions, readObject } from './object'
 
 const NETWORK_NAMES = { ipfs: 'IPFS', arweave: 'Arweave' }
-const onNetwork = { from: ['ipfs', 'arweave'] }
+const ADDRESS_PORTS = { object: ['path', 'Path'], ipfs: ['cid', 'CID'], arweave: ['id', 'ID'] } as const
+const ON_NETWORK = { from: ['ipfs', 'arweave'] }
+const SIGNED = { from: ['object'], access: ['signed'] }
 
-/** Version 5 reads S3 objects exactly as version 4 does, so it delegates them. */
-const asObject = (config: FailoverStorageReadConfig) => ({ ...config, from: 'object' as const })
-
-function gatewayNames(config: FailoverStorageReadConfig): string {
+function gatewayNames(config: StorageReadConfig): string {
   const [first, ...others] = gatewaysOf(config)
   if (first === undefined) return 'no gateway'
   return others.length > 0 ? `${hostOf(first)} and ${others.length} more` : hostOf(first)
 }
 
-const v5 = defineBrick({
-  ...commonFields,
-  version: 5,
-  earlier: [v1, v2, v3, v4],
+export default defineBrick({
+  id: 'storage-read',
+  version: 6,
+  migrate,
+  kind: 'observe',
+  title: 'Storage read',
   summary: 'Each worker reads a file from S3-compatible storage, IPFS or Arweave and verifies it.',
   keywords: ['file', 'bucket', 'download', 'cid', 'aws', 's3', 'hash', 'gateway', 'filecoin'],
-  config: failoverStorageReadConfig,
-  settingConditions: { ...commonConditions, arweaveId: { from: ['arweave'] }, gateway: onNetwork, fallbackGateways: onNetwork },
-  inputs: ({ from }) => inputPorts(from),
-  outputs: ({ config }) => outputPorts(config),
-  check: ({ config, inputs }) => (config.from === 'object' ? checkSettings(asObject(config), false) : checkNetworkSettings(config, inputs)),
+  icon: 'database',
+  needs: ['http'],
+  config: storageReadConfig,
+  refusesExamples: true,
+  settingConditions: {
+    url: { from: ['object'] },
+    cid: { from: ['ipfs'] },
+    access: { from: ['object'] },
+    region: SIGNED,
+    accessKey: SIGNED,
+    secretKey: SIGNED,
+    fallback: { onFailure: ['value'] },
+    arweaveId: { from: ['arweave'] },
+    gateway: ON_NETWORK,
+    fallbackGateways: ON_NETWORK,
+  },
+  inputs({ from }) {
+    const [name, title] = ADDRESS_PORTS[from]
+    return {
+      [name]: { title, accepts: ['text'], optional: true },
+      sha256: { title: 'SHA-256', accepts: ['bytes(32)', 'text'], optional: true },
+    }
+  },
+  outputs: ({ config: { expect } }) => ({ ...(expect !== 'hash' && { value: expect }), sha256: 'bytes(32)' }),
+  check: ({ config, inputs }) => (config.from === 'object' ? checkObjectSettings(config) : checkNetworkSettings(config, inputs)),
   source: {
     identity: ({ url }) => identityOfUrl(url),
     plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
     endpoints: ({ from, url }) => (from === 'object' ? [{ url }] : []),
   },
   permissions(config) {
-    if (config.from === 'object') return permissionsOf(asObject(config))
+    if (config.from === 'object') return objectPermissions(config)
     const gateways = gatewaysOf(config)
     const secrets = secretNames(gateways)
     return { hosts: [...new Set(gateways.map(hostOf))], ...(secrets.length > 0 ? { secrets } : {}) }
@@ -52,7 +70,7 @@ const v5 = defineBrick({
       ? `read an object from ${hostOf(config.url)}`
       : `read ${NETWORK_NAMES[config.from]} content through ${gatewayNames(config)}`,
   editor: {
-    ...commonFields.editor,
+    autoWireHints: { aside: ['sha256'] },
     subtitle: (config) => (config.from === 'object' ? hostOf(config.url) : `${NETWORK_NAMES[config.from]} · ${gatewayNames(config)}`),
     rows: (config) => [
       config.from === 'object'
@@ -62,8 +80,10 @@ const v5 = defineBrick({
       { label: 'Timeout', value: formatDuration(config.timeoutMs), unlessDefault: 'timeoutMs' },
     ],
   },
-  execute: (context) =>
-    context.config.from === 'object' ? readPlainFile(4, asObject(context.config), context) : readFromNetwork(context.config, context),
+  codes,
+  execute(context) {
+    const { from, expect } = context.config
+    const fallbackPorts: Record<string, string> = expect === 'hash' ? { sha256: 'bytes(32)' } : { value: expect }
+    return orFallback(context, fallbackPorts, () => (from === 'object' ? readObject(context) : readFromNetwork(context)))
+  },
 })
-
-export default requireExamples(v5)

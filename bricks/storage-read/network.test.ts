@@ -1,25 +1,23 @@
 import { describe, expect, it } from 'vitest'
 import { recordExchanges, replayExchanges } from '../../engine/protocol/observe/exchanges'
 import { createDemoHttp } from '../../engine/simulator/market'
-import { DEMO_ARWEAVE_ID, DEMO_FOLDER_CID, DEMO_RESERVES, DEMO_RESERVES_CIDS } from '../../engine/simulator/market/objects'
+import { DEMO_ARWEAVE_ID, DEMO_FOLDER_CID, DEMO_RESERVES } from '../../engine/simulator/market/objects'
 import type { Host } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { rawCidOf } from '../kit/storage/cid'
 import { binaryReply } from '../kit/storage/read.fixture'
 import storageRead from '.'
-import v4 from './v4'
-import { hashOf } from './verify'
+import { hashOf } from './content'
 
 const demo = createDemoHttp({ clock: { nowMs: () => 0 } })
 const gateway = 'https://market.demo.invalid'
 const path = `${DEMO_FOLDER_CID}/reserves.json`
-const [rawCid, fileCid] = DEMO_RESERVES_CIDS
-const outputs = { value: DEMO_RESERVES, sha256: `0x${hashOf(DEMO_RESERVES)}` }
+const outputs = { value: DEMO_RESERVES, sha256: `0x${hashOf(new TextEncoder().encode(DEMO_RESERVES))}` }
 
 const read = (config: object, inputs = {}, http: Host['http'] = demo) =>
   runBrick(storageRead, { config: { gateway, expect: 'text', ...config }, inputs, http })
 
-describe('version 5', () => {
+describe('a file on IPFS or Arweave', () => {
   it.each([
     [{ from: 'ipfs', cid: path }, {}],
     [{ from: 'ipfs' }, { cid: `ipfs://${path}` }],
@@ -80,27 +78,5 @@ describe('version 5', () => {
   ])('checks the settings %j', (settings, issues) => {
     const found = storageRead.check?.({ config: storageRead.config.parse(settings), inputs: {} })
     expect(found?.map(({ code, path }) => `${code} ${path}`)).toEqual(issues)
-  })
-})
-
-describe('version 4', () => {
-  it('still requests a plain file, and refuses a path with a hint to upgrade', async () => {
-    const { http, asked } = fakeHttp(() => ({ body: DEMO_RESERVES }))
-    const config = { from: 'ipfs', gateway, expect: 'text' }
-    expect((await runBrick(v4, { config: { ...config, cid: fileCid }, http })).outputs).toEqual(outputs)
-    expect(asked).toMatchObject([{ url: `${gateway}/ipfs/${fileCid}`, keepBytes: true }])
-    await expect(runBrick(v4, { config: { ...config, cid: path }, http })).rejects.toMatchObject({
-      message: `“${path}” is not a CID.`,
-      remedy: expect.stringContaining('upgrade'),
-    })
-  })
-
-  it.each([
-    [{}, undefined],
-    [{ from: 'ipfs', cid: rawCid, expect: 'hash' }, undefined],
-    [{ from: 'ipfs', cid: rawCid }, expect.stringContaining('charset')],
-    [{ from: 'ipfs', cid: path }, expect.stringContaining('path')],
-  ])('warns about %j only if version 5 differs', (settings, warning) => {
-    expect(v4.replaced.differs(v4.config.parse(settings))).toEqual(warning)
   })
 })

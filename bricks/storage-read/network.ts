@@ -1,16 +1,13 @@
-// Version 5’s reads from IPFS and Arweave.
+// Reads from IPFS and Arweave.
 
-import { type ConfigIssue, checkFallback, checkUrl, Fault, orFallback, type PortValues, wiredText } from '../kit'
-import { parseJsonReply } from '../kit/http/json-reply'
+import { type ConfigIssue, checkFallback, checkUrl, type ExecuteContext, Fault, type PortValues, wiredText } from '../kit'
 import { decodeUtf } from '../kit/standards/encoding/utf'
 import { DEFAULT_ARWEAVE_GATEWAY, parseArweaveId, parseIpfsAddress } from '../kit/storage/read-address'
 import { readDocument } from '../kit/storage/read-document'
 import { describeFailure } from '../kit/storage/read-failover'
-import { checkHashSetting, fallbackPorts, hashExpected, isHashOnly, type ReadContext } from './common'
-import type { FailoverStorageReadConfig as Config } from './config'
+import type { StorageReadConfig as Config } from './config'
+import { checkHashSetting, hashExpected, notTextFault, outputsOf } from './content'
 import { checkGateway, requireGateway } from './gateway'
-import { notTextFault } from './request-bytes'
-import { checkHash, hashOf } from './verify'
 
 const IPFS = { port: 'cid', setting: 'cid', parse: parseIpfsAddress, missing: 'Enter a CID, or wire one to the CID input.' } as const
 const ARWEAVE = { port: 'id', setting: 'arweaveId', parse: parseArweaveId, missing: 'Enter an ID, or wire one to the ID input.' } as const
@@ -41,7 +38,7 @@ export function checkNetworkSettings(config: Config, inputs: Readonly<Record<str
   return [
     ...checkOne(config.gateway, 'gateway'),
     ...fallbackIssues,
-    ...checkFallback(config, isHashOnly(config) ? 'bytes(32)' : config.expect),
+    ...checkFallback(config, config.expect === 'hash' ? 'bytes(32)' : config.expect),
     ...checkHashSetting(config),
     ...(inputs[networkOf(config).port] === undefined ? checkAddressSetting(config) : []),
   ]
@@ -59,19 +56,13 @@ function checkAddressSetting(config: Config): ConfigIssue[] {
 }
 
 /** Reads and verifies the file. The outputs depend only on its bytes, so workers agree even if different gateways served them. */
-export function readFromNetwork(config: Config, context: ReadContext): Promise<PortValues> {
-  const { inputs, host, explain } = context
-  return orFallback(context, fallbackPorts(config), async () => {
-    const uri = uriOf(config, inputs)
-    const expected = hashExpected(config, inputs)
-    if (config.from === 'ipfs') requireGateway(config)
-    const { bytes, failures } = await readDocument(host.http, uri, { ...config, gateways: gatewaysOf(config) })
-    if (failures.length > 0) explain(`Used another gateway: ${failures.map(describeFailure).join(' ')}`)
-    const sha256 = `0x${expected === '' ? hashOf(bytes) : checkHash(bytes, expected)}`
-    if (isHashOnly(config)) return { sha256 }
-    const text = decodeText(bytes)
-    return { value: config.expect === 'json' ? parseJsonReply(text, 'Content') : text, sha256 }
-  })
+export async function readFromNetwork({ config, inputs, host, explain }: ExecuteContext<Config, 'http'>): Promise<PortValues> {
+  const uri = uriOf(config, inputs)
+  const expected = hashExpected(config, inputs)
+  if (config.from === 'ipfs') requireGateway(config)
+  const { bytes, failures } = await readDocument(host.http, uri, { ...config, gateways: gatewaysOf(config) })
+  if (failures.length > 0) explain(`Used another gateway: ${failures.map(describeFailure).join(' ')}`)
+  return outputsOf(config, bytes, expected, () => decodeText(bytes))
 }
 
 /** Parses the address for the selected network, so that a wired value cannot select the other one. */

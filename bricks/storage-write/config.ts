@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { durationSetting } from '../kit'
-import { s3Settings, storeSettings } from '../kit/storage/store-settings'
+import { storeSettings } from '../kit/storage/store-settings'
 
 const content = z.enum(['json', 'text']).default('json').meta({
   title: 'Content',
@@ -12,12 +12,7 @@ const timeoutMs = durationSetting(100, 30_000)
   .default(15_000)
   .meta({ title: 'Timeout', widget: 'duration', unit: 'ms', description: 'Applies to each attempt.', advanced: true })
 
-const { url, ...s3Access } = s3Settings
-
-/** Settings of version 1, which writes only to S3. */
-export const s3WriteConfig = z.object({ url, content, ...s3Access, timeoutMs })
-
-/** Settings from version 2 on. */
+/** Settings of the Storage write brick. */
 export const storageWriteConfig = storeSettings.extend({
   content,
   storeFirst: z.boolean().default(false).meta({

@@ -69,18 +69,6 @@ it('reaches one host with its two secrets, and finds what is wrong', () => {
   expect(codes({ url: 'http://storage.example.com/{{run}}' })).toEqual(['insecure_url'])
 })
 
-it('keeps version 1’s requests, permissions and limits for the same settings', async () => {
-  const [v1] = storageWrite.earlier
-  const settings = { url: 'https://storage.example.com/{{run}}', content: 'json', region: 'eu-west-1' }
-  const results = [v1, storageWrite].map(async (brick) => {
-    const config = brick.config.parse(settings)
-    const { http, asked } = fakeHttp(() => ({}))
-    const line = await brick.effect.perform({ config, inputs: { value: price }, host: { http }, deployment: '0x01', run: '0x02', nowMs: 0 })
-    return { line, asked, permissions: brick.permissions(config), limits: brick.limits(config) }
-  })
-  expect(await results[1]).toEqual(await results[0])
-})
-
 it('outputs the CID before any upload', async () => {
   const cid = 'bafkreifzjut3te2nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e'
   const { outputs } = await runBrick(storageWrite, { config: { to: 'ipfs', content: 'text' }, inputs: { value: 'hello world' } })

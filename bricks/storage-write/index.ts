@@ -1,5 +1,5 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js'
-import { type ConfigIssue, defineBrick, hostOf, requireExamples } from '../kit'
+import { type ConfigIssue, defineBrick, hostOf } from '../kit'
 import { rawCidOf } from '../kit/storage/cid'
 import { checkStoreSettings, serviceOf, storeSecretsOf, storeSettingConditions, storeUrlOf } from '../kit/storage/store-settings'
 import { uploadDocument } from '../kit/storage/upload'
@@ -8,15 +8,15 @@ import { MAX_REPLY_BYTES } from '../kit/storage/upload-request'
 import { codes } from './codes'
 import { type StorageWriteConfig, storageWriteConfig } from './config'
 import { addressOf, contentHash, contentOf, contentTypeOf, isFixedAddress } from './content'
+import { migrate } from './migrate'
 import { checkObjectName, objectNameOf, putObject } from './put-object'
-import v1 from './v1'
 
 const NETWORKS = { object: 'S3', ipfs: 'IPFS', filecoin: 'Filecoin', arweave: 'Arweave' } as const
 
-const v2 = defineBrick({
+export default defineBrick({
   id: 'storage-write',
-  version: 2,
-  earlier: [v1],
+  version: 3,
+  migrate,
   kind: 'effect',
   title: 'Storage write',
   summary: 'Uploads an agreed value to S3, IPFS, Filecoin or Arweave and outputs its hash.',
@@ -24,6 +24,7 @@ const v2 = defineBrick({
   icon: 'upload',
   needs: ['http'],
   config: storageWriteConfig,
+  refusesExamples: true,
   settingConditions: storeSettingConditions,
   inputs: ({ content }) => ({ value: { title: 'Value', accepts: content === 'text' ? ['text'] : ['any'] } }),
   outputs: ({ config }) => ({ ...(hasCid(config) ? { cid: 'text', uri: 'text' } : {}), hash: 'bytes(32)' }),
@@ -82,8 +83,6 @@ const v2 = defineBrick({
     precedesSettlement: ({ storeFirst }) => storeFirst,
   },
 })
-
-export default requireExamples(v2)
 
 const hasCid = ({ to }: StorageWriteConfig): boolean => to === 'ipfs' || to === 'filecoin'
 

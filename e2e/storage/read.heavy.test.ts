@@ -3,7 +3,7 @@ import { createCipheriv } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { hashOf } from '../../bricks/storage-read/verify'
+import { hashOf } from '../../bricks/storage-read/content'
 import { startLoopback } from '../../engine/adapters/http/loopback.fixture'
 import { makeEvidence } from '../../engine/analysis/dry-run/evidence.fixture'
 import { EXIT } from '../../engine/cli/command'
@@ -24,7 +24,7 @@ afterAll(() => kubo?.close())
 const noise = (size: number) => createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16)).update(Buffer.alloc(size))
 const add = (content: string | Uint8Array, ...flags: string[]) => kubo.ipfs('add', '-Q', ...flags, writeTemporary('file', content))
 const read = (cid: string, config = {}) => runStorageRead({ from: 'ipfs', cid, gateway: kubo.gateway, expect: 'hash', ...config })
-const hashed = (content: string | Uint8Array) => ({ ok: true, outputs: { sha256: `0x${hashOf(content)}` } })
+const hashed = (content: string | Uint8Array) => ({ ok: true, outputs: { sha256: `0x${hashOf(Buffer.from(content))}` } })
 
 /** Adds a folder whose subfolder `dir` has a file for each name. Each file contains its own name. */
 function addFolder(names: readonly string[], ...flags: string[]) {

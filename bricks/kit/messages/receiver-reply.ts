@@ -13,9 +13,8 @@ const FAILURE = /(?<!\b(?:0|no) )\b(?:denied|fail(?:ed|ure)?|invalid|limited|not
 const OWN_CODE = /^[1-9]\d{3,}$/
 
 /**
- * Whether a receiver’s JSON reply reports an error. It applies `findErrorBody`, whose rules cannot change because old evidence depends on
- * them, with exceptions for webhooks: a receiver’s custom `code` is judged by the message beside it, and a `Note` field is not taken for
- * Alpha Vantage’s rate limit.
+ * Whether a receiver’s JSON reply reports an error. It applies `findErrorBody`, with exceptions for webhooks: a receiver’s custom `code`
+ * is judged by the message beside it, and a `Note` field is not taken for Alpha Vantage’s rate limit.
  */
 function reportsError(reply: JsonObject, ignoresEmptyErrors: boolean): boolean {
   const message = textOf(reply.message ?? reply.msg)

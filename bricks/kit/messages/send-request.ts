@@ -1,6 +1,5 @@
 import { Fault } from '../fault'
 import type { Host, HttpReply, HttpRequest } from '../host'
-import { EMPTY_ERROR_REMEDY } from '../http/error-body'
 import { hostOf } from '../http/host-of'
 import { refuseStatus } from '../http/http-status'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../http/redirect'
@@ -16,7 +15,10 @@ export interface SendOptions {
   acceptsSeeOther?: boolean
   /** Rejects an HTML page. Set it for services that never answer with one, where a page means that the address is wrong. */
   rejectsHtml?: boolean
-  /** For receivers of any kind, whose reply may hold data that only looks like an error. Without it, such a reply always fails. */
+  /**
+   * For receivers of any kind, whose reply may hold data that only looks like an error. An error field with only empty values is then no
+   * error. Without it, such a reply always fails.
+   */
   bodyErrors?: BodyErrorPolicy
 }
 
@@ -24,13 +26,10 @@ export interface SendOptions {
 export interface BodyErrorPolicy {
   isIgnored: boolean
   howToIgnore: string
-  /** Set if an error field that holds only empty values, at any depth, is no error. */
-  ignoresEmptyErrors?: boolean
 }
 
 /**
- * Returns the `BodyErrorPolicy` of brick versions that used to count every 2xx reply as sent. Their settings are signed and cannot gain an
- * option, so the installation’s PHAT_IGNORE_BODY_ERRORS decides.
+ * Returns the `BodyErrorPolicy` that the installation’s PHAT_IGNORE_BODY_ERRORS sets for a URL.
  * @example sendRequest(host.http, request, { code, bodyErrors: installationPolicy(context, request.url) })
  */
 export function installationPolicy(
@@ -72,7 +71,7 @@ export async function sendRequest(http: Host['http'], request: HttpRequest, opti
   const isIgnored = options.bodyErrors?.isIgnored
   const fault = statusFault(request, reply) ?? (isIgnored ? undefined : bodyFault(request, reply, options))
   if (fault) throw fault
-  const ignored = isIgnored && findReportedError(reply, request.body, options.bodyErrors?.ignoresEmptyErrors)
+  const ignored = isIgnored && findReportedError(reply, request.body, true)
   return ignored ? { reply, caveat: `A possible error in its response was ignored: “${ignored.detail}”.` } : { reply }
 }
 
@@ -107,11 +106,10 @@ function bodyFault({ url, body }: HttpRequest, reply: HttpReply, { code, rejects
   const messagePrefix = `${hostOf(url)} responded with ${reply.status}`
   if (rejectsHtml && /^\s*<(?:!doctype html|html)/i.test(reply.body))
     return new Fault(code, `${messagePrefix} and a web page instead of a confirmation.`, { remedy: CHECK_URL_REMEDY })
-  const error = findReportedError(reply, body, bodyErrors?.ignoresEmptyErrors)
+  const error = findReportedError(reply, body, bodyErrors !== undefined)
   if (!error) return undefined
   const retryAfterMs = requestedDelayMs(reply)
-  const isEmpty = bodyErrors && !findReportedError(reply, body, true)
-  const remedy = isEmpty ? EMPTY_ERROR_REMEDY : (storeError(reply.body)?.remedy ?? DEFAULT_REMEDY)
+  const remedy = storeError(reply.body)?.remedy ?? DEFAULT_REMEDY
   return new Fault(code, `${messagePrefix} and reported an error: “${error.detail}”.`, {
     remedy: bodyErrors
       ? `${remedy} If the receiver did accept the message, every further attempt delivers it again. To count such responses as sent, ${bodyErrors.howToIgnore}.`

@@ -22,7 +22,7 @@ const secret = (title: string, name: string, meta: { description?: string } = {}
     .meta({ title, widget: 'secret', placeholder: `{secret:${name}}`, ...meta })
 
 /** The settings of an S3-compatible store. */
-export const s3Settings = {
+const s3Settings = {
   url: urlSetting('https://bucket.s3.eu-west-1.amazonaws.com/runs/{{run}}.json')
     .default('https://storage.example.com/oracle/{{run}}.json')
     .meta({

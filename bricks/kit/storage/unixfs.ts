@@ -29,7 +29,7 @@ export const isFileOf = (bytes: Uint8Array, digest: string, cidVersion: 0 | 1): 
   )
 
 /** Encodes a single-block file in UnixFS and DAG-PB: Data { Type: File, Data, filesize } in a node without links. */
-export function fileBlock(bytes: Uint8Array): Uint8Array {
+function fileBlock(bytes: Uint8Array): Uint8Array {
   const size = varint(bytes.length)
   const data = bytes.length === 0 ? [] : [Uint8Array.of(0x12), size, bytes]
   return field(0x0a, concatBytes(Uint8Array.of(0x08, 0x02), ...data, Uint8Array.of(0x18), size))

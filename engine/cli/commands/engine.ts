@@ -59,7 +59,7 @@ Environment:
   PHAT_PROXY_BYPASS      hosts that are reached without the proxy (default: only this machine)
   PHAT_PROXY_GUARD       “proxy” leaves it to the proxy to refuse private addresses (default: local)
   PHAT_IGNORE_BODY_ERRORS
-                         hosts whose 2xx responses always count as sent, for HTTP send 1 and Notify’s webhooks (default: none)
+                         hosts whose 2xx responses always count as sent, for Notify’s webhooks and, if set there, HTTP send (default: none)
   PHAT_RUNS_AT_ONCE      max concurrent scheduled runs across all engines; further ones are queued (default: 500)
   PHAT_NETWORK_BLOCK_MS  the block time of the simulated network (default: 12000)
   PHAT_KEEP_DETAILS      how long run details are stored, such as “30 days” (default: the value in Settings)`
