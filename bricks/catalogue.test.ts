@@ -110,13 +110,11 @@ describe('templates', () => {
   })
   it.each(files)('%s uses the newest version of every brick', (file) => {
     const { nodes } = expandGraph(readGraph(path.join(templates, file))).graph
-    // A template must compile before its form has a destination, which the newest Notify does not allow.
-    const complete = nodes.filter(({ brick, config }) => brick !== 'notify' || config.url !== undefined)
-    expect(complete.filter(({ brick, version }) => all.find(({ id }) => id === brick)?.version !== version)).toEqual([])
+    expect(nodes.filter(({ brick, version }) => all.find(({ id }) => id === brick)?.version !== version)).toEqual([])
   })
   it.each(files)('%s compiles without a warning, except for an open destination, and says what it is for', (file) => {
     const graph = readGraph(path.join(templates, file))
-    expect(problems(graph).filter(({ code, node }) => code !== 'example_default' || !node?.startsWith('tell'))).toEqual([])
+    expect(problems(graph).filter(({ code }) => code !== 'demo_destination')).toEqual([])
     expect(graph.meta.summary.length).toBeGreaterThan(20)
     expect(graph.meta.tags.length).toBeGreaterThan(0)
   })

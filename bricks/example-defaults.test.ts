@@ -56,14 +56,13 @@ it('warns in a released version, whose bundle id is the same with the example wr
 })
 
 it('requires only the settings that apply', () => {
-  const missing = (channel: string) => checkExamples(catalogue.get('notify@3') as Brick, { channel }).map(({ path }) => path)
+  const missing = (channel: string) => checkExamples(catalogue.get('notify@7') as Brick, { channel }).map(({ path }) => path)
   expect(['slack', 'email', 'telegram'].map(missing)).toEqual([['url'], ['server'], []])
 })
 
 it.each([
-  ['notify@6', 'slack', 'setting_missing', /^Notify has no destination.* Slack webhook’s address under “URL”, or change “Send to”\.$/],
-  ['notify@6', 'email', 'setting_missing', /under “Mail server”/],
-  ['notify@2', 'webhook', 'example_default', /under “URL”.* Until then, it uses the example “https:\/\/hooks.example.com/],
+  ['notify@7', 'slack', 'setting_missing', /^Notify has no destination.* Slack webhook’s address under “URL”, or change “Send to”\.$/],
+  ['notify@7', 'email', 'setting_missing', /under “Mail server”/],
 ])('says what %s lacks for %s, and where to enter it', (ref, channel, code, message) => {
   const brick = catalogue.get(ref)
   expect(brick && checkExamples(brick, { channel })).toMatchObject([{ code, message: expect.stringMatching(message) }])

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { createDemoHttp } from '../../engine/simulator/market'
 import { type EffectContext, type Host, inputPorts } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import notify from '.'
@@ -107,6 +108,11 @@ it('needs no confirmation from Discord if that is skipped', async () => {
   expect(sent).toMatchObject({ line: 'Sent to chat.example.com.', asked: [{ url }] })
 })
 
+it('reaches the demo inbox offline', async () => {
+  const host = { http: createDemoHttp({ clock: { nowMs: () => 0 } }), mail: mail().mail }
+  expect((await perform({ url: 'https://market.demo.invalid/inbox' }, { host })).line).toBe('Sent to market.demo.invalid.')
+})
+
 it('says why it was not taken', async () => {
   await expect(perform({}, {}, () => ({ status: 503 }))).rejects.toMatchObject({ retry: true })
   await expect(perform({}, {}, () => ({ status: 404 }))).rejects.toMatchObject({ retry: false })
@@ -141,6 +147,7 @@ it('finds what is missing or would be open to all', () => {
   expect(codes({ message: 'x {{value' })).toEqual(['notify_incomplete'])
   expect(codes({ channel: 'telegram' })).toEqual(['notify_incomplete'])
   expect(codes({ channel: 'telegram', chat: '1', token: '123:abc' })).toEqual(['plain_key'])
+  expect(codes({ url: 'https://market.demo.invalid/inbox' })).toEqual(['demo_destination'])
   expect(codes({ channel: 'slack' })).toEqual(['plain_key'])
   expect(codes({ channel: 'email' })).toEqual(['notify_incomplete', 'notify_incomplete'])
   expect(codes({ channel: 'email', from: 'a@b.example', to: ['b@b.example'], security: 'none' })).toEqual(['insecure_url'])

@@ -2,6 +2,7 @@ import { type ConfigIssue, checkAuth, defineBrick, type InputPort, keysInUrl, pl
 import { accessConditions } from '../kit/access/add-access'
 import { checkAccess } from '../kit/access/check-access'
 import { accessPermissions } from '../kit/access/with-access'
+import { DEMO_INBOX_URL } from '../kit/http/demo-host'
 import { parseUrl } from '../kit/standards/url/url'
 import { compose } from './compose'
 import { type NotifyConfig, notifyConfig } from './config'
@@ -93,6 +94,11 @@ export default defineBrick({
       cause: 'A setting that the channel needs is empty, or a placeholder in the text is not closed.',
       remedy: 'Complete the marked setting.',
     },
+    demo_destination: {
+      title: 'Nobody receives the message',
+      cause: 'Notify sends to the demo inbox, which lets a template run offline and discards every message.',
+      remedy: 'Enter your own destination in Notify.',
+    },
     notify_refused: {
       title: 'The message was rejected',
       cause: 'The service responded that it did not accept the message.',
@@ -142,6 +148,13 @@ function checkSettings(config: NotifyConfig): ConfigIssue[] {
   }
   const hasUrl = channel === 'webhook' || channel === 'slack' || channel === 'discord'
   if (hasUrl) issues.push(...checkUrl(url))
+  if (hasUrl && url === DEMO_INBOX_URL)
+    issues.push({
+      code: 'demo_destination',
+      severity: 'warning',
+      path: 'url',
+      message: `The message goes to the demo inbox, which discards it. Enter ${DESTINATIONS[channel]}, or change “Send to”.`,
+    })
   if (channel === 'webhook') issues.push(...keysInUrl(url, 'url'), ...checkAuth(config))
   const [firstCredential] = secretTexts(config)
   const needsSecret = channel === 'slack' || channel === 'discord' || channel === 'telegram' || (channel === 'email' && user !== '')

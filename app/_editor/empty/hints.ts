@@ -1,3 +1,4 @@
+import { DEMO_INBOX_URL } from '@/bricks/kit/http/demo-host'
 import { type Diagnostic, expandGraph, type Graph, type GraphNode } from '@/engine/core'
 import type { GraphContext } from '../edit/add-after'
 import { guideCardTexts } from '../texts/guide-card'
@@ -38,6 +39,9 @@ function deployHint({ nodes, meta }: Graph): string | undefined {
   return [nodes.some(sendsToPlaceholder) && hints.notify, needsAddress && hints.address].filter(Boolean).join(' ') || undefined
 }
 
-/** Whether a Notify brick has no URL, or the example. Telegram and e-mail do not use the URL. */
+/** Whether a Notify brick has no URL, the example or the demo inbox. Telegram and e-mail do not use the URL. */
 const sendsToPlaceholder = ({ brick, config: { channel, url } }: GraphNode): boolean =>
-  brick === 'notify' && channel !== 'telegram' && channel !== 'email' && (url === undefined || String(url).includes('//hooks.example.com'))
+  brick === 'notify' &&
+  channel !== 'telegram' &&
+  channel !== 'email' &&
+  (url === undefined || url === DEMO_INBOX_URL || String(url).includes('//hooks.example.com'))

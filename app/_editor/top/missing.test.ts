@@ -40,12 +40,6 @@ describe('what is missing for a deployment', () => {
     expect(refusal()).toBeUndefined()
   })
 
-  it('leaves the example of an earlier version alone', () => {
-    const { graph } = addNode(emptyGraph(), { id: 'notify', version: 2 }, { x: 0, y: 0 })
-    expect(compileGraph(graph, catalogue).problems).toContainEqual(expect.objectContaining({ code: 'example_default', kind: 'unfinished' }))
-    expect(missing(graph)).not.toContain('example_default')
-  })
-
   it('lists the steps in the order of the flow', () => {
     const { graph } = addNode(emptyGraph(), { id: 'median', version: 1 }, { x: 0, y: 0 })
     expect(missing(graph)).toEqual(['no_trigger', 'unwired_input', 'no_settle'])

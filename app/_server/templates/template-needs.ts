@@ -2,6 +2,7 @@ import type { TemplateSummary } from '@/app/_schemas'
 import { secretNames } from '@/bricks/kit'
 import { LOCAL_SUBSTRATE_CHAIN } from '@/bricks/kit/chains/chain-id'
 import { chainName } from '@/bricks/kit/chains/chain-names'
+import { DEMO_INBOX_URL } from '@/bricks/kit/http/demo-host'
 import { type BundleContent, type BundleStep, type Graph, secretNeeds } from '@/engine/core'
 import { DEMO_HOST } from '@/engine/server'
 import { catalogue } from '../catalogue'
@@ -27,7 +28,7 @@ export function templateNeeds(content: BundleContent, targets: Graph['meta']['ta
   const { hosts, chainsRead } = content.permissions
   const chains = chainsRead.filter((chain) => !LOCAL_CHAINS.includes(chain))
   const stepsContaining = (text: string) => content.plan.steps.filter(({ config }) => JSON.stringify(config).includes(text))
-  const placeholderHostSteps = hosts.filter(isPlaceholder).flatMap(stepsContaining)
+  const placeholderHostSteps = [...hosts.filter(isPlaceholder), DEMO_INBOX_URL].flatMap(stepsContaining)
   const walletKeys = secretNames(content.plan.steps.flatMap(walletKeyOf))
   const secrets = secretNeeds(content, catalogue).filter(({ name }) => !walletKeys.includes(name)).length
   // The user’s own IPFS node needs no internet connection.

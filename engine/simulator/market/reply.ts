@@ -51,6 +51,8 @@ function routeReply(
       return priceFileReply(seed, timeMs, name)
     case 'private':
       return privatePriceReply(seed, timeMs, name, headers)
+    case 'inbox':
+      return { status: 200, body: { ok: true } }
     case 'objects':
       return objectReply(name)
     case 'ipfs':

@@ -43,7 +43,7 @@ it.each([
   if (!result) throw new Error('The list is not confirmed.')
   const { allowance, total } = proposeAllowance(rows, asset)
   expect([total, allowance, doubts]).toEqual(['435.5', '900', []])
-  const done = finishPayments(confirmList(graph, found, catalogue, result, { url: LIST_URL }).graph, { allowance, tellUrl }, catalogue)
+  const done = finishPayments(confirmList(graph, found, catalogue, result, { url: LIST_URL }).graph, { allowance, tellUrl })
   expect(compile(done, catalogue, { deploying: true }).diagnostics.filter(({ severity }) => severity !== 'info')).toEqual([])
   expect(done.nodes.some(({ brick }) => brick === 'notify')).toBe(tellUrl !== '')
   expect(done.nodes.find(({ id }) => id === 'pay')?.config).toMatchObject({
@@ -65,7 +65,7 @@ it('refuses an allowance that is no amount or would never pay a row, and a desti
 
 it.each(['discord.com', 'canary.discord.com'])('tells %s with the newest Notify, which waits until the message is stored', (host) => {
   const tellUrl = `https://${host}/api/webhooks/{secret:HOOK}`
-  const { nodes } = finishPayments(drawPayments(template, 'token', 7), { allowance: '1', tellUrl }, catalogue)
+  const { nodes } = finishPayments(drawPayments(template, 'token', 7), { allowance: '1', tellUrl })
   const { version } = newestBrick(catalogue, 'notify') ?? {}
   expect(nodes.find(({ brick }) => brick === 'notify')).toMatchObject({ version, config: { channel: 'discord', url: tellUrl } })
 })

@@ -1,5 +1,5 @@
 import { formatUnits, parseUnits } from 'viem'
-import { type Catalogue, emptyGraph, type Graph, type GraphNode, newestBrick, TEST_TOKEN, testSafeAddress } from '@/engine/core'
+import { emptyGraph, type Graph, type GraphNode, TEST_TOKEN, testSafeAddress } from '@/engine/core'
 import { downstreamOf, type ListProposal } from '@/engine/workflow/source'
 import { payGuideTexts as texts } from './texts'
 
@@ -34,16 +34,14 @@ export function drawPayments(template: Graph, asset: PaidAsset, safe: number): G
 }
 
 /** Sets the allowance of a confirmed workflow, and gives its messages their destination or removes them. */
-export function finishPayments(graph: Graph, { allowance, tellUrl }: PaymentAnswers, catalogue: Catalogue): Graph {
+export function finishPayments(graph: Graph, { allowance, tellUrl }: PaymentAnswers): Graph {
   const url = tellUrl.trim()
   const filled = withConfigs(graph, ({ brick, config }) => {
     if (brick === 'notify') return { ...config, channel: channelOf(url), url }
     const [call] = Array.isArray(config.calls) ? config.calls : []
     return brick === 'safe-calls' && { ...config, calls: [Object.assign({}, call, { allowance: allowance.trim() })] }
   })
-  // The template’s Notify is an old version, which compiles without a URL but can count a lost message as sent.
-  const upgrade = (node: GraphNode) => ({ ...node, version: newestBrick(catalogue, node.brick)?.version ?? node.version })
-  if (url !== '') return { ...filled, nodes: filled.nodes.map((node) => (node.brick === 'notify' ? upgrade(node) : node)) }
+  if (url !== '') return filled
   const dropped = graph.nodes.flatMap(({ id, brick }) => (brick === 'safe-calls' ? downstreamOf(graph, id) : [])).map(({ id }) => id)
   return {
     ...filled,

@@ -128,7 +128,7 @@ function Questions({ template, loaded, blockedReason, onClose }: QuestionsProps)
         onClose={onClose}
         onConfirm={(result, rows) => {
           onClose()
-          open(finishPayments(confirmList(graph, found, catalogue, result, loaded.request).graph, answersFor(rows), catalogue))
+          open(finishPayments(confirmList(graph, found, catalogue, result, loaded.request).graph, answersFor(rows)))
           toast.ok(texts.added, { text: texts.next })
         }}
       />
