@@ -7,7 +7,6 @@ import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import priceMove from '.'
 import { MARKET_IDS } from './config'
 import { evaluatePoll } from './judge'
-import version1 from './v1'
 
 const nowMs = 1_795_357_920_214
 const configOf = (config: Record<string, unknown> = {}) => priceMove.config.parse(config)
@@ -88,17 +87,12 @@ describe('the check', () => {
     })
   })
   it.each([
-    ['a frozen ticker', { source: 'bitstamp' }, '{"last":"2.1","volume":"0","timestamp":"1795357920"}', [true, 'stale_price']],
-    ['a negative price', { source: 'url', url: 'https://a.test/' }, '{"price":-37.6}', ['source_error', true]],
-  ])('treats %s differently in versions 1 and 2', async (_, settings, body, results) => {
+    ['refuses a frozen ticker', { source: 'bitstamp' }, '{"last":"2.1","volume":"0","timestamp":"1795357920"}', 'stale_price'],
+    ['follows a negative price', { source: 'url', url: 'https://a.test/' }, '{"price":-37.6}', true],
+  ])('%s', async (_, settings, body, result) => {
     const context = { config: configOf({ ...settings, reference: '18' }), host: fakeHttp(() => ({ body })), state: null, nowMs }
-    const checks = [version1, priceMove].map((brick) =>
-      brick.trigger?.wake?.check(context).then(
-        ({ wake }) => wake,
-        ({ code }) => code,
-      ),
-    )
-    expect(await Promise.all(checks)).toEqual(results)
+    const checked = priceMove.trigger?.wake?.check(context)
+    expect(await checked?.then(({ wake }) => wake).catch(({ code }) => code)).toBe(result)
   })
   it.each(MARKET_IDS)('reads %s as the demo market answers for it', async (source) => {
     const http = createDemoHttp({ clock: { nowMs: () => nowMs } })

@@ -10,7 +10,7 @@ export interface WatchedSource {
   /** False if the exchange is known not to list the pair. Its symbol may denote another coin there. */
   isListed: boolean
   /** Returns the price in a reply, as a decimal string. @throws {Fault} `source_error`, `stale_price`. */
-  priceIn(reply: Json, version: 1 | 2): string
+  priceIn(reply: Json): string
 }
 
 const DEMO_ORIGIN = 'https://market.demo.invalid'
@@ -22,7 +22,7 @@ export function watchedSourceOf({ source, url, path, pair, demo }: PriceMoveConf
       url,
       isListed: true,
       title: url === '' ? 'a URL' : parseUrl(url).host,
-      priceIn: (reply, version) => checkPrice({ source }, literalAt(reply, path), version),
+      priceIn: (reply) => checkPrice({ source }, literalAt(reply, path)),
     }
   const { base, quote } = splitPair(pair)
   const exchange = exchanges[source]
@@ -32,8 +32,7 @@ export function watchedSourceOf({ source, url, path, pair, demo }: PriceMoveConf
     url: `${demo ? `${DEMO_ORIGIN}/${source}` : exchange.origin}${market.path}`,
     title: exchange.title,
     isListed: listed !== undefined,
-    priceIn(reply, version) {
-      if (version === 1) return requirePositive(exchange.read(reply, market).amount)
+    priceIn(reply) {
       const price = requirePositive(readQuoteByMeasure(exchange, 'last', reply, market).amount)
       assertTrading(exchange, 'last', reply, market)
       return price
@@ -41,9 +40,9 @@ export function watchedSourceOf({ source, url, path, pair, demo }: PriceMoveConf
   }
 }
 
-/** Returns a price if the trigger accepts it. Only a URL’s price may be negative, from version 2 on. @throws {Fault} `source_error`. */
-export const checkPrice = ({ source }: Pick<PriceMoveConfig, 'source'>, literal: string, version: 1 | 2): string =>
-  source === 'url' && version === 2 ? requireNonZero(literal) : requirePositive(literal)
+/** Returns a price if the trigger accepts it. Only a URL’s price may be negative. @throws {Fault} `source_error`. */
+export const checkPrice = ({ source }: Pick<PriceMoveConfig, 'source'>, literal: string): string =>
+  source === 'url' ? requireNonZero(literal) : requirePositive(literal)
 
 function literalAt(reply: Json, path: string): string {
   const found = compilePath(path).select(reply)

@@ -1,22 +1,11 @@
-import {
-  DIVISION_SCALE,
-  divide,
-  type Exact,
-  type ExecuteContext,
-  Fault,
-  lowerMedian,
-  medianOf,
-  multiply,
-  readDecimal,
-  writeDecimal,
-} from '../kit'
+import { DIVISION_SCALE, divide, type Exact, type ExecuteContext, Fault, medianOf, multiply, readDecimal, writeDecimal } from '../kit'
 import type { Answer, ExcludedAnswer, PricedAnswer } from '../kit/exchanges/ask'
 import { type Minimum, minimumOf } from '../kit/sources/compare'
 import { tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import { minMarketsOf, type PriceOracleConfig } from './config'
 import { findDissenters, timeOfMedian } from './dissenters'
-import { type Leg, type MarketContext, MIN_RATE_SOURCES, quotesInStablecoin, type Rate } from './sources'
+import { type Leg, MIN_RATE_SOURCES, quotesInStablecoin, type Rate } from './sources'
 
 /** The price aggregated from all sources of one pair. */
 export interface LegPrice {
@@ -36,13 +25,7 @@ type UsdRate = { ok: true; amount: string; timeMs: number } | { ok: false; name:
 type Reporter = Pick<ExecuteContext<PriceOracleConfig, 'http'>, 'explain' | 'note'> & { warn(doubt: string): void }
 
 /** Compares the markets of a rate like those of any pair. A failure is returned, because markets that quote dollars need no rate. */
-export function aggregateRate(
-  config: PriceOracleConfig,
-  { coin, sources }: Rate,
-  answers: readonly Answer[],
-  reporter: Reporter,
-  { version }: MarketContext,
-): UsdRate {
+export function aggregateRate(config: PriceOracleConfig, { coin, sources }: Rate, answers: readonly Answer[], reporter: Reporter): UsdRate {
   const [only, second] = answers
   if (only && !second) return only.ok ? only : { ...only, name: `${only.source.title}’s ${only.source.symbol}` }
   const name = `${coin}/USD`
@@ -50,7 +33,7 @@ export function aggregateRate(
   // The same exchange may also quote the main pair, so its exclusion here must not read like one there.
   const named = answers.map((answer) => ({ ...answer, source: { ...answer.source, title: `${answer.source.title} ${name}` } }))
   try {
-    const { amount, timeMs } = aggregateLeg(rules, { base: coin, quote: 'USD', sources }, named, new Map(), reporter, { version })
+    const { amount, timeMs } = aggregateLeg(rules, { base: coin, quote: 'USD', sources }, named, new Map(), reporter)
     return { ok: true, amount: writeDecimal(amount), timeMs }
   } catch (error) {
     return { ok: false, name, fault: Fault.from(error) }
@@ -64,21 +47,19 @@ export function aggregateLeg(
   answers: readonly Answer[],
   rates: ReadonlyMap<string, UsdRate>,
   { explain, note, warn }: Reporter,
-  { version, isFirstRelease }: Pick<MarketContext, 'version' | 'isFirstRelease'>,
 ): LegPrice {
-  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, !isFirstRelease) : answer))
+  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates) : answer))
   const priced = converted.filter((answer) => answer.ok)
   const failed = converted.filter((answer) => !answer.ok)
   const explainExclusion = ({ source, fault, rate }: ExcludedSource) =>
     explain(`${source.title} excluded: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
   failed.forEach(explainExclusion)
-  const { maxSpread } = config
-  const minimum = minimumOf(answers, { minSources: minMarketsOf(config), sharesVotes: version >= 5 })
-  const { dropped, counted, ranked, median, apart } = findDissenters(leg, priced, config, minimum, version)
+  const minimum = minimumOf(answers, minMarketsOf(config))
+  const { dropped, counted, ranked, median, apart } = findDissenters(leg, priced, config, minimum)
   dropped.forEach(explainExclusion)
   for (const { source } of dropped) note(noteKeyOf(source), 'source_deviates')
   const accepted = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
-  const excluded = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
+  const excluded = [...dropped, ...failed]
   const count = minimum.count(counted ?? accepted)
   if (count < minimum.needed) throw tooFewSourcesFault(minimum, leg, count, excluded)
   const amount =
@@ -87,7 +68,7 @@ export function aggregateLeg(
       accepted.map((answer) => readDecimal(answer.amount)),
       config.convention,
     )
-  const timeMs = maxSpread === undefined ? lowerMedian(accepted.map((answer) => answer.timeMs)) : timeOfMedian(accepted, ranked)
+  const timeMs = timeOfMedian(accepted, ranked)
   if (!amount || timeMs === undefined) throw tooFewSourcesFault(minimum, leg, 0, excluded)
   if (apart) {
     note(spreadKeyOf(leg.sources[0]?.group), APART_CODE)
@@ -111,22 +92,11 @@ export function combine([first, second]: readonly LegPrice[], { via, inverse }: 
 const ONE: Exact = { coefficient: 1n, scale: 0 }
 
 /** Converts a price in a stablecoin to USD. Without a rate, the source is excluded. */
-function convertToUsd(
-  leg: Leg,
-  answer: Answer,
-  rates: ReadonlyMap<string, UsdRate>,
-  namesFailedRate: boolean,
-): PricedAnswer | ExcludedSource {
+function convertToUsd(leg: Leg, answer: Answer, rates: ReadonlyMap<string, UsdRate>): PricedAnswer | ExcludedSource {
   if (!answer.ok || !quotesInStablecoin(leg, answer.source)) return answer
   const rate = rates.get(answer.source.quote)
   if (!rate) return { ok: false, source: answer.source, fault: notConvertedFault(answer.source.quote) }
-  if (!rate.ok)
-    return {
-      ok: false,
-      source: answer.source,
-      fault: rate.fault,
-      ...(namesFailedRate && { rate: rate.name }),
-    }
+  if (!rate.ok) return { ok: false, source: answer.source, fault: rate.fault, rate: rate.name }
   const product = multiply(readDecimal(answer.amount), readDecimal(rate.amount))
   const source = { ...answer.source, reportedName: answer.source.id }
   return { ...answer, source, amount: writeDecimal(product), timeMs: Math.min(answer.timeMs, rate.timeMs) }
@@ -134,7 +104,7 @@ function convertToUsd(
 
 const notConvertedFault = (coin: string): Fault =>
   new Fault('source_error', `It quotes ${coin}, which is not converted to dollars here.`, {
-    remedy: 'Upgrade Price oracle to the newest version, or choose another market.',
+    remedy: 'Choose another market.',
   })
 
 function tooFewSourcesFault(

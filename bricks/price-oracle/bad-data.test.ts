@@ -3,16 +3,15 @@ import type { Brick } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { DAY_MS } from '../kit/time/day'
 import priceOracle from '.'
-import version2 from './v2'
 
 const nowMs = Date.UTC(2026, 10, 22, 14, 32)
 type Settings = Record<string, unknown>
 
 /** Runs the brick with one own source for each reply. `source` holds settings for all of them. */
-async function priceOf(replies: readonly unknown[], config: Settings = {}, source: Settings = {}, brick: Brick = priceOracle) {
+async function priceOf(replies: readonly unknown[], config: Settings = {}, source: Settings = {}) {
   const custom = replies.map((_, index) => ({ name: `s${index}`, url: `https://s${index}.test/${index}`, ...source }))
   const { http } = fakeHttp(({ url }) => ({ body: JSON.stringify(replies[Number(url.at(-1))]), receivedAtMs: nowMs }))
-  const { outputs } = await runBrick(brick, { config: { sources: [], custom, minSources: 1, ...config }, http, nowMs })
+  const { outputs } = await runBrick(priceOracle, { config: { sources: [], custom, minSources: 1, ...config }, http, nowMs })
   return outputs.price
 }
 const quotes = (...prices: number[]) => prices.map((price) => ({ price }))
@@ -112,12 +111,6 @@ describe('the age of an own source', () => {
   })
 })
 
-it('version 2 keeps its results', async () => {
-  expect(await priceOf(quotes(1085.7, 1.083), {}, {}, version2)).toMatchObject({ amount: '543.3915' })
-  expect(await priceOf(quotes(-37.6, -37.7, -37.6, 18.3, 18.2), {}, {}, version2)).toMatchObject({ amount: '18.25' })
-  expect(await priceOf([{ price: 1, date: '2020-01-01' }], {}, {}, version2)).toMatchObject({ timeMs: nowMs })
-})
-
 describe('a stablecoin’s dollar rate', () => {
   const config = { pair: 'TKN/USD', sources: ['binance', 'mexc'], minSources: 2, convertTether: true }
   const tickers = {
@@ -126,12 +119,12 @@ describe('a stablecoin’s dollar rate', () => {
     coinbase: (price) => ({ price, time: new Date(nowMs).toISOString() }),
     TKNUSDT: (lastPrice) => ({ symbol: 'TKNUSDT', lastPrice, closeTime: nowMs }),
   }
-  function convertAt(rates) {
+  function convertAt(rates, more = {}) {
     const { http } = fakeHttp(({ url }) => {
       const [name, price] = Object.entries({ ...rates, TKNUSDT: '50' }).find(([name]) => url.includes(name)) ?? []
       return name ? { body: JSON.stringify(tickers[name](price)), receivedAtMs: nowMs } : { status: 503 }
     })
-    return runBrick(priceOracle, { config, http, nowMs })
+    return runBrick(priceOracle, { config: { ...config, ...more }, http, nowMs })
   }
 
   it.each([
@@ -145,9 +138,8 @@ describe('a stablecoin’s dollar rate', () => {
     await expect(convertAt({ kraken: '0.8' })).rejects.toThrow('1 of 2 needed markets gave a price of USDT/USD')
     await expect(convertAt({ kraken: '0.8', bitstamp: '1' })).rejects.toThrow('The sources of USDT/USD disagree')
   })
-  it('gets a warning in version 4', () => {
-    const v4 = priceOracle.earlier[3]
-    expect(v4.replaced.differs(v4.config.parse(config))).toContain('one ticker of Kraken')
+  it('is taken from the one market that the settings name', async () => {
+    expect((await convertAt({ kraken: '0.8', bitstamp: '1' }, { rateSources: ['kraken'] })).outputs.price.amount).toBe('40')
   })
 })
 
@@ -156,37 +148,26 @@ describe('independent sources', () => {
     const custom = [...hosts].map((host, at) => ({ name: `s${at}`, url: `https://${host}.test/${at}` }))
     return brick.config.parse({ pair: 'ETH/USD', sources: [], custom, minSources, ...more })
   }
-  const v4 = priceOracle.earlier[3]
 
-  it('give their median while they are apart, with a note for health, which version 4 refuses', async () => {
+  it('give their median while they are apart, with a note for health, unless the spread limit is 0', async () => {
     const { http } = fakeHttp(({ url }) => ({ body: `{"price":1${url.at(-1)}0}`, receivedAtMs: nowMs }))
     const notes: string[] = []
-    const run = (brick: Brick) => runBrick(brick, { config: configOf(brick, 'abc'), http, nowMs, note: (_, text) => notes.push(text) })
-    expect((await run(priceOracle)).outputs.price).toMatchObject({ amount: '110' })
+    const run = (more = {}) =>
+      runBrick(priceOracle, { config: configOf(priceOracle, 'abc', 2, more), http, nowMs, note: (_, text) => notes.push(text) })
+    expect((await run()).outputs.price).toMatchObject({ amount: '110' })
     expect(notes).toContain('sources_apart')
-    await expect(run(v4)).rejects.toMatchObject({ code: 'sources_disagree' })
+    await expect(run({ spreadLimit: '0' })).rejects.toMatchObject({ code: 'sources_disagree' })
   })
 
   it.each([
-    [5, 'abc', 3, true],
-    [5, 'abc', 2, false],
-    [5, 'abcd', 3, false],
-    [5, 'ab', 2, false],
-    [5, 'aab', 3, false],
-    [4, 'abc', 3, false],
-  ])('in version %i, the hosts %s with a minimum of %i get a warning that each is needed: %s', (version, hosts, minSources, isWarned) => {
-    const brick = version === 5 ? priceOracle : v4
-    const issues = brick.check({ config: configOf(brick, hosts, minSources), inputs: {} })
+    ['abc', 3, true],
+    ['abc', 2, false],
+    ['abcd', 3, false],
+    ['ab', 2, false],
+    ['aab', 3, false],
+  ])('the hosts %s with a minimum of %i get a warning that each is needed: %s', (hosts, minSources, isWarned) => {
+    const issues = priceOracle.check({ config: configOf(priceOracle, hosts, minSources), inputs: {} })
     expect(issues.some(({ code }) => code === 'every_source_needed')).toBe(isWarned)
-  })
-
-  it.each([
-    ['ab', /^$/],
-    ['aa', /^$/],
-    ['abc', /^This version gives no price while .* depeg\.$/],
-    ['aab', /^This version counts several sources of one provider/],
-  ])('version 4 says how it differs with the hosts %s', (hosts, expected) => {
-    expect(v4.replaced.differs(configOf(v4, hosts)) ?? '').toMatch(expected)
   })
 
   it.each([

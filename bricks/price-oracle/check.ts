@@ -5,15 +5,15 @@ import { minimumOf } from '../kit/sources/compare'
 import { defaultMinSources } from '../kit/sources/limits'
 import { isPositivePrice, minMarketsOf, type PriceOracleConfig } from './config'
 import { findObsoleteSymbol, sharedUpstreams } from './known-problems'
-import { type Leg, legsOf, type MarketContext, measureOf, quotesInStablecoin, ratesOf, supportsMeasure } from './sources'
+import { type Leg, legsOf, measureOf, quotesInStablecoin, supportsMeasure } from './sources'
 
 /** Reports too few markets, unlisted pairs, stablecoins treated as dollars, sources that are not independent, and obsolete symbols. */
-export function checkSources(config: PriceOracleConfig, marketContext: MarketContext): ConfigIssue[] {
-  const legs = legsOf(config, marketContext)
+export function checkSources(config: PriceOracleConfig): ConfigIssue[] {
+  const legs = legsOf(config)
   return [
-    ...legs.flatMap((leg) => [...checkCount(config, leg), ...checkListed(config, leg), ...checkQuotes(config, leg, marketContext)]),
-    ...(marketContext.version >= 5 ? checkSpare(config, legs) : []),
-    ...checkUnusedOutliers(config, marketContext.version >= 6 && isPositivePrice(config)),
+    ...legs.flatMap((leg) => [...checkCount(config, leg), ...checkListed(config, leg), ...checkQuotes(config, leg)]),
+    ...checkSpare(config, legs),
+    ...checkUnusedOutliers(config, isPositivePrice(config)),
     ...checkMeasure(config),
     ...checkSharedUpstreams(legs),
     ...checkSymbols(config),
@@ -44,7 +44,7 @@ function checkSpare(config: PriceOracleConfig, legs: readonly Leg[]): ConfigIssu
     sources.length === minSources &&
     !minimumOf(
       sources.map((source) => ({ source })),
-      { minSources, sharesVotes: true },
+      minSources,
     ).countsProviders
   const value = defaultMinSources(minSources)
   if (value === minSources || !legs.some(needsAll)) return []
@@ -65,12 +65,10 @@ function checkListed(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {
     }))
 }
 
-function checkQuotes(config: PriceOracleConfig, leg: Leg, marketContext: MarketContext): ConfigIssue[] {
+function checkQuotes(config: PriceOracleConfig, leg: Leg): ConfigIssue[] {
   if (config.convertTether) return []
-  // Stablecoins that this brick version cannot convert are left to its upgrade warning (`replaced.differs`).
-  const convertible = new Set(ratesOf({ ...config, convertTether: true }, marketContext).map(({ coin }) => coin))
   return leg.sources
-    .filter((source) => quotesInStablecoin(leg, source) && convertible.has(source.quote))
+    .filter((source) => quotesInStablecoin(leg, source))
     .map((source) => ({
       code: 'quote_mismatch',
       severity: 'warning',

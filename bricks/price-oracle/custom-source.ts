@@ -28,28 +28,17 @@ export function readCustomPrice(body: Json, path: string): string {
 
 /**
  * Checks the age of a custom source’s price, and returns its time in Unix ms. Returns undefined if the reply has no timestamp and the
- * source’s settings do not require one. `readAny` replaces today’s readers of timestamps in a replay.
+ * source’s settings do not require one.
  * @throws {Fault} `stale_price`, `source_error`.
  */
-export function readCustomTime(
-  body: Json,
-  source: CustomSource,
-  nowMs: number,
-  warn: (doubt: string) => void,
-  readAny?: typeof readTimestamp,
-): number | undefined {
+export function readCustomTime(body: Json, source: CustomSource, nowMs: number, warn: (doubt: string) => void): number | undefined {
   const { path, timePath, dateOrder, ignoreTime } = source
   if (ignoreTime) return undefined
-  if (timePath) return checkAge({ field: timePath, timestamp: timestampAt(body, timePath, dateOrder, warn, readAny) }, source, nowMs)
-  const found = detectTimestamp(
-    body,
-    path,
-    nowMs,
-    dateOrder ? (value) => readTimestamp(value, 'auto', dateOrder) : (readAny ?? readStandardTimestamp),
-  )
+  if (timePath) return checkAge({ field: timePath, timestamp: timestampAt(body, timePath, dateOrder, warn) }, source, nowMs)
+  const found = detectTimestamp(body, path, nowMs, dateOrder ? (value) => readTimestamp(value, 'auto', dateOrder) : readStandardTimestamp)
   if (found) return checkAge(found, source, nowMs)
   if (source.maxAgeMs !== undefined) throw badTimestamp('A max age is set, but the reply has no timestamp near the price.')
-  // A date in another notation does not date the price, whose time is a released output. Nor does it stop a feed that has run without it.
+  // A date in another notation is ambiguous, so it neither dates the price nor stops the feed.
   const other = detectTimestamp(body, path, nowMs, (value) => latestPastReading(value, nowMs))
   if (other && ageOf(other.timestamp, nowMs) > DEFAULT_MAX_AGE_MS)
     warn(`“${other.field}” is at least ${formatAge(ageOf(other.timestamp, nowMs))} old. Set “Date order” to check the price’s age.`)
@@ -79,16 +68,10 @@ function checkAge({ field, timestamp }: DetectedTimestamp, { maxAgeMs = DEFAULT_
   })
 }
 
-function timestampAt(
-  body: Json,
-  timePath: string,
-  order: DateOrder | undefined,
-  warn: (doubt: string) => void,
-  read = readTimestamp,
-): Timestamp {
+function timestampAt(body: Json, timePath: string, order: DateOrder | undefined, warn: (doubt: string) => void): Timestamp {
   const found = selectOne(body, timePath, TIME_PATH_REMEDY)
   const texts = typeof found === 'string' ? [found] : []
-  const timestamp = read(found, 'auto', order)
+  const timestamp = readTimestamp(found, 'auto', order)
   if (!timestamp) {
     const needsOrder = texts.length > 0 && possibleOrders(texts).length > 0
     if (needsOrder) warn(`Set “Date order” to the order in which “${timePath}” has day, month and year.`)

@@ -1,66 +1,43 @@
 import { type Exact, Fault, lowerMedian, readDecimal } from '../kit'
 import type { ExcludedAnswer, PricedAnswer } from '../kit/exchanges/ask'
-import { type Comparison, compareSources, type Minimum, STILL_RANKED } from '../kit/sources/compare'
+import { type Minimum, STILL_RANKED } from '../kit/sources/compare'
 import { compareVotes } from '../kit/sources/compare-prices'
-import { DISAGREE_REMEDY, findMajority, findOutliers, sortByAmount } from '../kit/sources/majority'
+import { DISAGREE_REMEDY, sortByAmount } from '../kit/sources/majority'
 import { isPositivePrice, type PriceOracleConfig } from './config'
-import { type Leg, type MarketContext, quotesInStablecoin } from './sources'
+import { type Leg, quotesInStablecoin } from './sources'
 
 const OUTLIER_REMEDY = 'Remove this source if it keeps deviating from the others.'
 const NOT_POSITIVE_REMEDY = 'If this price can be zero or negative, turn on “Allow zero and negative prices”. Otherwise check the sources.'
 
-/**
- * Returns the prices to leave out: the outliers and, from version 3, those outside the majority. From version 5, the comparison also gives the
- * median, and a warning if the prices are apart.
- * @throws {Fault} `sources_disagree`.
- */
-export function findDissenters(
-  leg: Leg,
-  priced: readonly PricedAnswer[],
-  config: PriceOracleConfig,
-  minimum: Minimum,
-  version: MarketContext['version'],
-): {
+/** The result of comparing a pair’s prices. `counted`, `ranked` and `median` are absent if the majority has prices that are not positive. */
+interface Dissent {
   dropped: ExcludedAnswer[]
+  median?: Exact | undefined
   counted?: readonly PricedAnswer[] | undefined
   ranked?: readonly PricedAnswer[] | undefined
-  median?: Exact | undefined
   apart?: string | undefined
-} {
-  const { maxSpread, allowNegative = false } = config
-  const excludeOutlier = excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)
-  if (maxSpread === undefined) return { dropped: findOutliers(priced, config.outliers).map(excludeOutlier) }
-  const { majority, counted, outliers, dissenters, median, ranked, apart } = compare(
-    leg,
-    priced,
-    { ...config, maxSpread, minimum },
-    version,
+}
+
+/**
+ * Compares the prices of a pair, and returns their median and those to leave out: the outliers, and those outside the majority.
+ * @throws {Fault} `sources_disagree`.
+ */
+export function findDissenters(leg: Leg, priced: readonly PricedAnswer[], config: PriceOracleConfig, minimum: Minimum): Dissent {
+  const { maxSpread, allowNegative, convertTether } = config
+  const stablecoinOf = ({ source }: PricedAnswer) => (!convertTether && quotesInStablecoin(leg, source) ? source.quote : undefined)
+  const { majority, counted, outliers, dissenters, median, ranked, apart } = compareVotes(
+    priced.map((answer) => ({ ...answer, stablecoin: stablecoinOf(answer) })),
+    { ...config, minimum, isPrice: isPositivePrice(config) },
+    `The sources of ${leg.base}/${leg.quote}`,
   )
   const nonPositive = allowNegative ? [] : majority.filter(({ amount }) => readDecimal(amount).coefficient <= 0n)
   const deviates = `is not within ${maxSpread}\u00a0% of the majority’s prices`
   const dropped = [
     ...nonPositive.map(excluding('is not a positive price', NOT_POSITIVE_REMEDY)),
-    ...outliers.map(excludeOutlier),
+    ...outliers.map(excluding(`is more than ${config.outliers} median deviations from the others`, OUTLIER_REMEDY)),
     ...dissenters.map((one) => excluding(deviates + (ranked?.includes(one) ? STILL_RANKED : ''), DISAGREE_REMEDY)(one)),
   ]
-  return nonPositive.length > 0 ? { dropped, apart } : { dropped, counted, ranked: version >= 6 ? ranked : undefined, median, apart }
-}
-
-function compare(
-  leg: Leg,
-  priced: readonly PricedAnswer[],
-  rules: PriceOracleConfig & { maxSpread: string; minimum: Minimum },
-  version: MarketContext['version'],
-): Comparison<PricedAnswer> {
-  const subject = `The sources of ${leg.base}/${leg.quote}`
-  const { spreadLimit } = rules
-  if (version >= 6) {
-    const stablecoinOf = ({ source }: PricedAnswer) => (!rules.convertTether && quotesInStablecoin(leg, source) ? source.quote : undefined)
-    const votes = priced.map((answer) => ({ ...answer, stablecoin: stablecoinOf(answer) }))
-    return compareVotes(votes, { ...rules, isPrice: isPositivePrice(rules) }, subject)
-  }
-  if (spreadLimit !== undefined) return compareSources(priced, { ...rules, spreadLimit }, subject)
-  return { ...findMajority(priced, findOutliers(priced, rules.outliers), rules, subject), median: undefined }
+  return nonPositive.length > 0 ? { dropped, apart } : { dropped, counted, ranked, median, apart }
 }
 
 /** Returns the time of a median: the median of the answers’ times, but no later than the one or two answers that give its amount. */

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { EXCHANGE_IDS, exchanges } from '../kit/exchanges'
 import { ask } from '../kit/exchanges/ask'
 import { fakeHttp } from '../kit/run-brick.fixture'
-import { type PriceOracleConfig, priceOracleConfigAt } from './config'
+import { type PriceOracleConfig, priceOracleConfig } from './config'
 import { legsOf } from './sources'
 
 const fixture = z.object({
@@ -24,9 +24,7 @@ const fixture = z.object({
   ),
 })
 const nowMs = 1_795_357_920_214
-const priceOracleConfig = priceOracleConfigAt(3)
-const sourcesOf = (config: PriceOracleConfig, version: 1 | 2 | 3 = 3) =>
-  legsOf(config, { version, atMs: nowMs }).flatMap(({ sources }) => sources)
+const sourcesOf = (config: PriceOracleConfig) => legsOf(config).flatMap(({ sources }) => sources)
 
 describe.each(EXCHANGE_IDS)('%s', (id) => {
   const { documentation, replies } = fixture.parse(

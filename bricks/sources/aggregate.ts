@@ -1,25 +1,14 @@
-import { compareDecimals, type Exact, Fault, lowerMedian, medianOf, readDecimal } from '../kit'
+import { compareDecimals, type Exact, Fault, lowerMedian, readDecimal } from '../kit'
 import { refuseOutside } from '../kit/sources/check-guards'
 import { attempt, type Comparison, countProviders, type Minimum, STILL_RANKED, type Vote } from '../kit/sources/compare'
-import {
-  followsPriceRule,
-  isMixed,
-  isRateEntry,
-  isUrlEntry,
-  mainEntriesOf,
-  minimumOfList,
-  RATE_GROUP,
-  versionOf,
-} from '../kit/sources/entry-traits'
-import { DISAGREE_REMEDY, describeSpread, findMajority, findOutliers, type Quote, tooFewSources } from '../kit/sources/majority'
+import { followsPriceRule, isMixed, isRateEntry, isUrlEntry, mainEntriesOf, minimumOfList, RATE_GROUP } from '../kit/sources/entry-traits'
+import { DISAGREE_REMEDY, describeSpread, isWithinSpread, type Quote, tooFewSources } from '../kit/sources/majority'
 import { APART_CODE, noteKeyOf, spreadKeyOf } from '../kit/sources/note-key'
 import type { SourcesConfig } from '../kit/sources/schema'
 import { asWarning } from '../kit/warning'
 import type { SourcesContext } from './read-price'
 import type { Answer, PricedAnswer } from './read-source'
 import { compareWithThinPools, readLonePool } from './thin-pools'
-import { isDistorted } from './v2/compare-averages'
-import { compareWithWeakPools } from './v2/weak-pools'
 
 type Reporter = Pick<SourcesContext, 'config' | 'explain' | 'note'>
 
@@ -119,13 +108,14 @@ function tooFewFault(
 }
 
 function compare(quotes: readonly PricedAnswer[], config: SourcesConfig, minimum: Minimum): Comparison<PricedAnswer> {
-  const { spreadLimit } = config
-  if (versionOf(config) === 3) {
-    const fallen = mainEntriesOf(config.sources).length === 1 ? readLonePool(quotes) : undefined
-    return fallen ?? compareWithThinPools(quotes, { ...config, isPrice: followsPriceRule(config), minimum })
-  }
-  if (spreadLimit !== undefined) return compareWithWeakPools(quotes, { ...config, spreadLimit, minimum })
-  const found = findMajority(quotes, findOutliers(quotes, config.outliers), config, 'The sources')
-  const amounts = found.majority.map(({ amount }) => readDecimal(amount))
-  return { ...found, median: medianOf(amounts, 'mean-of-two') }
+  const fallen = mainEntriesOf(config.sources).length === 1 ? readLonePool(quotes) : undefined
+  return fallen ?? compareWithThinPools(quotes, { ...config, isPrice: followsPriceRule(config), minimum })
+}
+
+/** An average that is this close to its latest price has caught up. */
+const AT_REST = { maxSpread: '1' }
+
+/** Whether an answer is an old average times today’s price of its currency. If only that currency has moved, the token never had this price. */
+function isDistorted({ amount, latest, unconverted }: PricedAnswer): boolean {
+  return unconverted !== undefined && latest !== undefined && !isWithinSpread(readDecimal(amount), readDecimal(latest), AT_REST)
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { migrateSettings } from '../../engine/workflow/compile/migrate-nodes'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { DAY_MS } from '../kit/time/day'
 import brick from '.'
-import v1 from './v1'
 
 /** The 20th of November 2026 is a Friday. */
 const at = (time) => Date.parse(`2026-11-${time}Z`)
@@ -52,20 +52,19 @@ it.each([
   ['gives way to the next row', rowsOf('first'), [MONDAY, FRIDAY], '21T12:00', '5'],
   ['gives way to Friday’s entry', dated('$[?newest(@.date)]'), [FRIDAY, MONDAY], '21T12:00', '5'],
   ['waits as the only row', rowsOf('newest'), [MONDAY], '21T12:00', 'waiting'],
-])('Monday’s rate %s, whereas version 1 uses it', async (_, confirmed, body, now, expected) => {
-  expect([await read(brick, confirmed, body, now), await read(v1, confirmed, body, now)]).toEqual([expected, '6'])
+])('Monday’s rate %s', async (_, confirmed, body, now, expected) => {
+  expect(await read(brick, confirmed, body, now)).toBe(expected)
 })
 
 it('does not wait for a date that is further ahead than the max age', async () => {
   expect(await read(brick, dated('$'), { ...MONDAY, date: '2026-12-23' }, '20T16:00')).toBe('timestamp_in_future')
 })
 
-it('declares the wait only in version 2, and warns in version 1', () => {
+it('declares the wait, which corrects version 1', () => {
   const config = (version, time) => version.config.parse(configOf(dated('$', time)))
   expect(brick.source.availability(config(brick))).toMatchObject({ announcedWaitMs: 5 * DAY_MS })
   expect(brick.source.availability(config(brick, { example: '2026-01-30T09:15:00Z' }))).toBeUndefined()
-  expect(v1.source.availability(config(v1))).toBeUndefined()
-  expect(v1.replaced.differs(config(v1))).toContain('before the day')
+  expect(migrateSettings(brick, 1, config(brick)).verdict).toBe('corrected')
 })
 
 it('tells consumers of the wait only if the source is known to publish ahead', () => {

@@ -3,8 +3,6 @@ import { averagingLagOf, describeBounds, swapPercentOf } from '../kit/onchain/bo
 import { addressOf } from '../kit/onchain/fake-chain.fixture'
 import brick from '.'
 import { feedEntry as feed, marketEntry as market, poolEntry as pool, rateEntry as rate, urlEntry as url } from './entries.fixture'
-import v1 from './v1'
-import v2 from './v2'
 
 const configOf = (sources, settings = {}) => brick.config.parse({ pair: 'TKN/USD', sources, ...settings })
 const base = (more) => ({ baseToken: { ...pool(1).baseToken, ...more } })
@@ -111,40 +109,15 @@ describe('the deploy sheet', () => {
     expect(bounds.map((sentence) => CLAIMS.find((claim) => sentence.startsWith(claim)))).toEqual(claims)
   })
 
-  it('states that version 2 goes beyond the pools, and lags behind them even with three exchanges', () => {
+  it('states that pools cause no lag beside three exchanges', () => {
     const settings = { pair: 'TKN/USD', sources: [pool(1), pool(2), pool(3), pool(4), url('a'), url('b'), url('c')] }
-    const [earlier, newest] = [v2.config.parse(settings), brick.config.parse(settings)]
-    expect(describeBounds(earlier, 0).at(-1)).toContain('another 25\u00a0% beyond their latest price')
-    expect(describeBounds(newest, 0).join(' ')).toMatch(/have shown\. Pools cause no lag/)
-    expect([earlier, newest].map(averagingLagOf)).toEqual([1_800_000, undefined])
+    const config = brick.config.parse(settings)
+    expect(describeBounds(config, 0).join(' ')).toMatch(/have shown\. Pools cause no lag/)
+    expect(averagingLagOf(config)).toBeUndefined()
   })
 
   it('states the bound of the pool that is easiest to move', () => {
     expect(describeBounds(configOf([pool(1), pool(2, { windowMs: 600_000 })]), 0)[0]).toContain('at most 4.8')
-  })
-})
-
-describe('version 1', () => {
-  const twin = url('a', { name: 'Twin' })
-  it.each([
-    ['two providers', [url('a'), url('b')], {}, /^$/],
-    ['three providers', [url('a'), url('b'), url('c')], {}, /^This version gives no value while .* apart\.$/],
-    ['three that must be equal', [url('a'), url('b'), url('c')], { maxSpread: '0' }, /^$/],
-    ['two URLs of one provider beside another', [url('a'), twin, url('b')], {}, /^This version counts several URLs/],
-    ['a range with only a max', [url('a', { guards: { range: { max: '9' } } })], {}, /refuses a crash/],
-  ])('says how it differs with %s', (_, sources, settings, expected) => {
-    expect(v1.replaced.differs(v1.config.parse({ sources, ...settings })) ?? '').toMatch(expected)
-  })
-
-  it('asks before an upgrade loosens a range', () => {
-    const ask = (...sources) => v1.replaced.ask(v1.config.parse({ sources }), { sources })
-    const ranged = url('a', { guards: { range, openingHours: '' } })
-    expect(ask(url('a'))).toBeUndefined()
-    expect(ask(ranged, twin).question).toContain('Jump limit')
-    expect(ask(ranged, url('b')).question).toContain('outrank')
-    expect(ask(ranged, url('b')).settings).toEqual({
-      sources: [url('a', { guards: { proposedRange: range, openingHours: '' } }), url('b')],
-    })
   })
 })
 

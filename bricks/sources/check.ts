@@ -1,10 +1,9 @@
 import { type ConfigIssue, canonicalJson, compareDecimals, readDecimal } from '../kit'
 import { checkAccess } from '../kit/access/check-access'
 import { findContradiction } from '../kit/confirmed/describe'
-import { checkJoinedDigits } from '../kit/confirmed/joined-digits'
 import { checkCount, checkSettings } from '../kit/fetch/check'
 import { checkUnusedOutliers } from '../kit/sources/check-outliers'
-import { accountOf, followsPriceRule, isChainEntry, isUrlEntry, mainEntriesOf, minSourcesOf, versionOf } from '../kit/sources/entry-traits'
+import { accountOf, followsPriceRule, isChainEntry, isUrlEntry, mainEntriesOf, minSourcesOf } from '../kit/sources/entry-traits'
 import type { ListedSource, SourceEntry, SourcesConfig } from '../kit/sources/schema'
 import { checkPair, checkPriceEntry, checkQuoteUnit } from './check-prices'
 import { checkHours, checkOverlap } from './hours'
@@ -19,8 +18,7 @@ export function checkSources(config: SourcesConfig): ConfigIssue[] {
     const own = isUrlEntry(source)
       ? [...checkRequest(source), ...checkReader(source), ...checkHours(source), ...checkQuoteUnit(source, config)]
       : checkPriceEntry(source, config, earlier)
-    const ofVersion = isUrlEntry(source) && versionOf(config) === 1 ? checkJoinedDigits(source.confirmed) : []
-    return [...own, ...ofVersion, ...checkAgainst(source, earlier)].map((issue) => ({
+    return [...own, ...checkAgainst(source, earlier)].map((issue) => ({
       ...within(`sources.${index}`, withOwnSecretName(issue, index)),
       message: issue.message.startsWith(`${source.name} `) ? issue.message : `${source.name}: ${issue.message}`,
     }))

@@ -4,9 +4,9 @@ import { warnOfUndatedHolidays } from '../kit/hours/describe'
 import { tryOpeningHours } from '../kit/hours/parse'
 import { ALWAYS_OPEN, hoursIn, nextOpening } from '../kit/hours/schedule'
 import { standardHours } from '../kit/hours/standard-hours'
+import { announcedWaitOf } from '../kit/sources/announced'
 import { isUrlEntry, mainEntriesOf, minimumOfList, minSourcesOf, providerOfEntry } from '../kit/sources/entry-traits'
 import type { ListedSource, SourcesConfig } from '../kit/sources/schema'
-import { awaitsDayOf } from './read-source'
 
 /** How long health lets a source without a max age wait for its first value after an opening. */
 const DEFAULT_WARM_UP_MS = 3_600_000
@@ -19,7 +19,7 @@ export function availabilityOf(config: SourcesConfig): Availability | undefined 
   const urls = sources.filter(isUrlEntry)
   const timed = urls.filter(({ guards }) => guards.openingHours)
   const hasCondition = urls.some(({ confirmed }) => confirmed.when !== undefined)
-  const waitOf = (entries: typeof urls) => Math.max(0, ...entries.map((entry) => awaitsDayOf(entry, config)))
+  const waitOf = (entries: typeof urls) => Math.max(0, ...entries.map(announcedWaitOf))
   const announcedWaitMs = waitOf(urls)
   if (timed.length === 0 && !hasCondition && announcedWaitMs === 0) return undefined
   const announcedGapMs = waitOf(urls.filter(({ confirmed }) => confirmed.time?.announced))

@@ -5,7 +5,6 @@ import { isOpenAt } from '../kit/hours/schedule'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import { underTzdata } from '../kit/standards/time-zones'
 import brick from '.'
-import v1 from './v1'
 
 const NOW_MS = Date.UTC(2026, 10, 20, 14)
 const value = { path: '$.price', as: 'decimal' }
@@ -30,7 +29,7 @@ const LOSSES = {
 }
 
 /** Runs the brick with one source for each reply. A number is a fresh price. */
-async function read(replies, settings = {}, version = brick) {
+async function read(replies, settings = {}) {
   const { http, asked } = fakeHttp(({ url }) => {
     const reply = replies[Number(/\d/.exec(url))]
     return typeof reply === 'number' ? priced(reply) : typeof reply === 'function' ? reply(url) : reply
@@ -38,11 +37,11 @@ async function read(replies, settings = {}, version = brick) {
   const notes = {}
   const config = { sources: replies.map((_, at) => source(at)), ...settings }
   const note = (name, text) => Object.assign(notes, { [name]: text })
-  const result = await runBrick(version, { config, http, nowMs: NOW_MS, note }).catch((fault) => ({ fault }))
+  const result = await runBrick(brick, { config, http, nowMs: NOW_MS, note }).catch((fault) => ({ fault }))
   return { ...result, value: result.outputs?.value, notes, asked }
 }
 
-it('version 1 gives a value within the spread of a right one, or none, with any number of sources lost and one wrong', async () => {
+it('without a spread limit, gives a value within the spread of a right one, or none, with any number of sources lost and one wrong', async () => {
   const other = fc.oneof(fc.integer({ min: 2600, max: 2700 }), fc.constantFrom(...Object.values(LOSSES)))
   const scenario = fc.record({
     others: fc.array(other, { minLength: 2, maxLength: 6 }),
@@ -53,7 +52,7 @@ it('version 1 gives a value within the spread of a right one, or none, with any 
     outliers: fc.constantFrom(undefined, '3'),
   })
   const property = fc.asyncProperty(scenario, async ({ others, wrong, position, ...settings }) => {
-    const { value, fault } = await read(others.toSpliced(position, 0, wrong), settings, v1)
+    const { value, fault } = await read(others.toSpliced(position, 0, wrong), { ...settings, spreadLimit: '0' })
     const right = others.filter((each) => typeof each === 'number')
     if (fault) expect(['too_few_sources', 'sources_disagree']).toContain(fault.code)
     else expect(right.some((each) => Math.abs(value - each) <= (each * settings.maxSpread) / 100)).toBe(true)
@@ -143,12 +142,6 @@ describe('a range', () => {
       notes: { s0: 'out_of_bounds' },
     })
     expect(brick.source.refuseAmount(brick.config.parse(settings), String(price))).toMatchObject({ code: 'out_of_bounds' })
-  })
-
-  it('gets a warning in version 1', () => {
-    expect(v1.replaced.differs(v1.config.parse(guarded({ range })))).toContain('refuses a crash')
-    expect(v1.replaced.differs(v1.config.parse(guarded({ range }, 'one.example')))).toContain('nothing to release')
-    expect(v1.replaced.differs(v1.config.parse(guarded({}, 'one.example')))).toBeUndefined()
   })
 })
 

@@ -31,7 +31,7 @@ export const pool = (price = ALWAYS_ONE, share = ALWAYS_ONE, more = {}): FakeSou
 export const exchange = (price = ALWAYS_ONE, id?: string): FakeSource => ({ kind: id ? 'market' : 'url', price, id })
 export const down = exchange(() => Number.NaN)
 
-/** Runs a version of the brick on these sources at a minute. */
+/** Runs the brick on these sources at a minute. */
 export async function readWith(brick: Brick, minute: number, sources: FakeSource[], settings = {}, given = {}) {
   const nowMs = START_MS + minute * MINUTE
   const minuteOf = (timeMs: number) => (timeMs - START_MS) / MINUTE

@@ -13,7 +13,7 @@ import { announcedWaitOf, isAnnounced } from '../kit/sources/announced'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
 import type { Vote } from '../kit/sources/compare'
-import { versionOf, voterOf } from '../kit/sources/entry-traits'
+import { voterOf } from '../kit/sources/entry-traits'
 import type { ListedSource, SourceEntry, SourcesConfig } from '../kit/sources/schema'
 import { bindTzdata } from '../kit/standards/time-zones'
 import { readTimestamp, type Timestamp } from '../kit/time/timestamp'
@@ -42,9 +42,6 @@ export type PricedAnswer = Extract<Answer, { state: 'ok' }>
 /** Returns the settings with which HTTP fetch would request a source. */
 export const fetchSettingsOf = ({ request, format }: ListedSource) => ({ ...request, expect: format === 'json' ? 'json' : 'text' }) as const
 
-/** Returns for how long a source may wait for the day of its value. Version 1 uses such a value at once. */
-export const awaitsDayOf = (listed: ListedSource, config: SourcesConfig): number => (versionOf(config) === 1 ? 0 : announcedWaitOf(listed))
-
 /** Requests, reads and checks one source. A failure is returned instead of thrown, so that it cannot stop the other sources. */
 export async function readSource(listed: ListedSource, { host, nowMs, config }: ExecuteContext<SourcesConfig, 'http'>): Promise<Answer> {
   const { format, confirmed, combine, guards } = listed
@@ -60,17 +57,14 @@ export async function readSource(listed: ListedSource, { host, nowMs, config }: 
       itemUses: [confirmed.rows?.take === 'all' ? 'sums' : 'picks'],
       explain: (remark) => remarks.push(remark),
     }
-    const version = versionOf(config)
-    const http = withAccess(host.http, settings, version >= 3 ? { errorRules: errorRulesOf(settings) } : {})
+    const http = withAccess(host.http, settings, { errorRules: errorRulesOf(settings) })
     const send = senderOf(http, settings, { readXmlDeclaration: true, readMetaCharset: true })
-    const isAhead = awaitsDayOf(listed, config) > 0 && bindTzdata((time: Timestamp) => isAnnounced(time, listed, nowMs, hours))
+    const isAhead = announcedWaitOf(listed) > 0 && bindTzdata((time: Timestamp) => isAnnounced(time, listed, nowMs, hours))
     const read = bindTzdata((source: Source) => readConfirmed({ ...source, ...(isAhead && { isAhead }) }, confirmed, nowMs))
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)
-    const { value, time, notes } = read(
-      openConfirmed(text, format, confirmed, { joinsDigits: version === 1, skipsRaisedDigits: version < 3 }),
-    )
+    const { value, time, notes } = read(openConfirmed(text, format, confirmed))
     remarks.push(...notes)
     if (value === null) return { ...base, state: 'waiting' }
     const amount = Array.isArray(value) ? combineRows(value, combine) : String(value)

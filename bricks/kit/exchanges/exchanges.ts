@@ -16,7 +16,7 @@ import { kucoin } from './kucoin'
 import { mexc } from './mexc'
 import { okx } from './okx'
 
-/** The original set of exchanges. Their ids have always been reserved, so no user-defined source can have one of them. */
+/** The exchanges whose ids no custom source may have as its name. */
 export const FIRST_EXCHANGE_IDS = ['coinbase', 'kraken', 'bitstamp', 'okx', 'binance', 'coingecko'] as const
 
 /** All supported exchanges, in the order in which the form lists them. */

@@ -28,7 +28,7 @@ export interface Source {
   isUndated?: boolean
   read(body: Json): Quote
   /**
-   * Checks the age of a custom source’s reply, and returns its time in Unix ms if it has one. Absent for exchanges and before version 3.
+   * Checks the age of a custom source’s reply, and returns its time in Unix ms if it has one. Absent for exchanges.
    * @throws {Fault} `stale_price`, `source_error`.
    */
   readTime?(body: Json, nowMs: number, warn: (doubt: string) => void): number | undefined
@@ -51,16 +51,12 @@ export function exchangeProvider(id: ExchangeId): string {
 interface MarketOptions {
   measure: Measure
   demo: boolean
-  /** For early versions of Price oracle: dates every price type by the last trade. */
-  readsAnyTime?: boolean
-  /** For early versions of Price oracle: accepts the ticker of a market that no longer trades. */
-  acceptsFrozen?: boolean
 }
 
 /** Returns the source for one market of an exchange. */
-export function marketSource(id: ExchangeId, market: Market, { measure, demo, readsAnyTime, acceptsFrozen }: MarketOptions): Source {
+export function marketSource(id: ExchangeId, market: Market, { measure, demo }: MarketOptions): Source {
   const exchange = exchanges[id]
-  const ignoresTradeTime = !readsAnyTime && measure !== 'last' && exchange.hasTradeTimestamp
+  const ignoresTradeTime = measure !== 'last' && exchange.hasTradeTimestamp
   return {
     id,
     title: exchange.title,
@@ -73,7 +69,7 @@ export function marketSource(id: ExchangeId, market: Market, { measure, demo, re
     cacheTtlMs: exchange.cacheTtlMs ?? 0,
     read(body) {
       const { amount, ...timestampFields } = readQuoteByMeasure(exchange, measure, body, market)
-      if (!acceptsFrozen) assertTrading(exchange, measure, body, market)
+      assertTrading(exchange, measure, body, market)
       return ignoresTradeTime ? { amount } : { amount, ...timestampFields }
     },
   }

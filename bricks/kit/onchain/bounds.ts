@@ -9,7 +9,6 @@ import {
   mainEntriesOf,
   minimumOfList,
   otherQuotesOf,
-  versionOf,
   voterOf,
 } from '../sources/entry-traits'
 import { describeSpread } from '../sources/majority'
@@ -77,11 +76,7 @@ export function describeBounds(config: SourcesConfig, nowMs: number): string[] {
 
 function describeWrongSource(config: SourcesConfig): string {
   const spread = describeSpread(config)
-  const usual = `One wrong source, such as another token with the same symbol, takes the price at most ${spread} beyond those that the others have shown.`
-  if (versionOf(config) !== 2 || !config.sources.some(isPoolEntry)) return usual
-  // Version 2 extends a pool’s move by up to the wider of both spreads.
-  const limit = Math.max(Number(config.spreadLimit), Number(config.maxSpread))
-  return `${usual} While the pools move, it can go another ${limit}\u00a0% beyond their latest price.`
+  return `One wrong source, such as another token with the same symbol, takes the price at most ${spread} beyond those that the others have shown.`
 }
 
 function describeDonation(entry: RateEntry | CurveEntry, nowMs: number): string {

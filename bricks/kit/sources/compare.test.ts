@@ -43,7 +43,6 @@ it.each([
   ['a:1 a:1 1 1', { minSources: 4 }, 3, true],
   ['a:1 a:1 1 1', { minSources: 1 }, 1, true],
   ['a:1 a:1 a:1 1', { minSources: 3 }, 2, true],
-  ['a:1 a:1 1 1', { minSources: 3, sharesVotes: false }, 3, false],
 ])('the sources %s with %j need %i, counting providers: %s', (votes, settings, needed, countsProviders) => {
-  expect(minimumOf(votesOf(votes), { sharesVotes: true, ...settings })).toMatchObject({ needed, countsProviders })
+  expect(minimumOf(votesOf(votes), settings.minSources)).toMatchObject({ needed, countsProviders })
 })

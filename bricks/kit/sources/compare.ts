@@ -45,15 +45,12 @@ export interface Minimum {
 
 /**
  * Applies “Min sources” to a list of sources. If some but not all share a provider, providers are counted, so that one of them
- * can neither reach the minimum alone nor be needed for it. The first versions always count sources.
+ * can neither reach the minimum alone nor be needed for it.
  */
-export function minimumOf(
-  requested: readonly Pick<Vote, 'source'>[],
-  { minSources, sharesVotes }: { minSources: number; sharesVotes: boolean },
-): Minimum {
+export function minimumOf(requested: readonly Pick<Vote, 'source'>[], minSources: number): Minimum {
   const providers = countProviders(requested)
   const extra = requested.length - providers
-  if (!sharesVotes || providers === 1 || extra === 0) return { needed: minSources, countsProviders: false, count: ({ length }) => length }
+  if (providers === 1 || extra === 0) return { needed: minSources, countsProviders: false, count: ({ length }) => length }
   const needed = Math.min(minSources, Math.max(defaultMinSources(providers), minSources - extra))
   return { needed, countsProviders: true, count: countProviders }
 }

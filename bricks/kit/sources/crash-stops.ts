@@ -4,17 +4,7 @@ import type { CrashStop } from '../definition/source'
 import type { Source } from '../exchanges/market-source'
 import { isDemoUrl } from '../http/demo-host'
 import { countProviders, MIN_PROVIDERS_APART, type Minimum, minimumOf, type Vote } from './compare'
-import {
-  followsPriceRule,
-  isMixed,
-  isPoolEntry,
-  isRateEntry,
-  isUrlEntry,
-  mainEntriesOf,
-  minimumOfList,
-  versionOf,
-  voterOf,
-} from './entry-traits'
+import { followsPriceRule, isMixed, isPoolEntry, isRateEntry, isUrlEntry, mainEntriesOf, minimumOfList, voterOf } from './entry-traits'
 import { DEFAULT_SPREAD_LIMIT, MAX_DEFAULT_MIN_PRICES, PRICE_SPREAD_LIMIT } from './limits'
 import { looksLikePrice } from './looks-like-price'
 import type { SourceEntry, SourcesConfig } from './schema'
@@ -99,17 +89,16 @@ const checkSpread: StopCheck = ({ exchanges, pools, maxSpread, spreadLimit, wide
   }
 }
 
-const UPGRADE = 'Upgrade the brick, and leave “Spread limit” empty.'
 const CLEAR_LIMIT = 'Clear “Spread limit”, which then allows a factor of three.'
 const setLimitBeside = (setting: string): string => `Set “Spread limit” to ${PRICE_SPREAD_LIMIT}, because “${setting}” keeps it low.`
 
 const isDemoEntry = (entry: SourceEntry): boolean =>
   isUrlEntry(entry) ? isDemoUrl(entry.request.url) : entry.kind === 'market' && entry.demo === true
 
-/** The trait `crashStops` of every version of Sources. */
+/** The trait `crashStops` of Sources. */
 export function crashStopsOfSources(config: SourcesConfig): CrashStop[] | undefined {
   const entries = mainEntriesOf(config.sources)
-  const isPrice = config.pair !== undefined || config.isPrice === true || looksLikePrice(config)
+  const isPrice = config.pair !== undefined || config.isPrice || looksLikePrice(config)
   if (!isPrice || entries.every(isRateEntry)) return undefined
   if (entries.every(isDemoEntry)) return []
   const unsetLimit = followsPriceRule(config) ? PRICE_SPREAD_LIMIT : DEFAULT_SPREAD_LIMIT
@@ -119,38 +108,35 @@ export function crashStopsOfSources(config: SourcesConfig): CrashStop[] | undefi
     pools: entries.filter(isPoolEntry).length,
     minimum: minimumOfList(config),
     maxSpread: config.maxSpread,
-    spreadLimit: versionOf(config) === 1 ? '0' : (config.spreadLimit ?? unsetLimit),
+    spreadLimit: config.spreadLimit ?? unsetLimit,
     widerLimit: widerLimitOf(config),
   })
 }
 
 function widerLimitOf(config: SourcesConfig): string {
   if (isMixed(config.sources)) return setLimitBeside('Lower of rate and market')
-  if (versionOf(config) < 3) return UPGRADE
   if (followsPriceRule(config)) return CLEAR_LIMIT
   const andLimit = config.spreadLimit === undefined ? '' : ', and clear “Spread limit”'
   if (Number(config.maxSpreadAbs) === 0) return `Turn on “Market price”${andLimit}.`
-  const isMarkedAsPrice = config.pair !== undefined || config.isPrice === true
+  const isMarkedAsPrice = config.pair !== undefined || config.isPrice
   return `Set “Absolute spread” to 0${andLimit}.${isMarkedAsPrice ? '' : ' Also turn on “Market price”.'}`
 }
 
-/** The settings of Price oracle that decide how its markets are compared. The first two versions have no max spread, and compare nothing. */
+/** The settings of Price oracle that decide how its markets are compared. */
 interface OracleRules {
   minSources?: number | undefined
-  maxSpread?: string | undefined
+  maxSpread: string
   spreadLimit?: string | undefined
-  allowNegative?: boolean | undefined
+  allowNegative: boolean
   convertTether: boolean
 }
 
-/** The trait `crashStops` of every version of Price oracle. `legs` are the pairs that it requests. */
+/** The trait `crashStops` of Price oracle. `legs` are the pairs that it requests. */
 export function crashStopsOfMarkets(
   { minSources = MAX_DEFAULT_MIN_PRICES, maxSpread, spreadLimit, allowNegative, convertTether }: OracleRules,
   legs: readonly { base: string; quote: string; sources: readonly Source[] }[],
-  version: number,
 ): CrashStop[] {
-  if (maxSpread === undefined) return []
-  const hasPriceRule = version >= 6 && !allowNegative
+  const hasPriceRule = !allowNegative
   const unsetLimit = hasPriceRule ? PRICE_SPREAD_LIMIT : DEFAULT_SPREAD_LIMIT
   const widerLimit = hasPriceRule ? CLEAR_LIMIT : setLimitBeside('Allow zero and negative prices')
   return legs.flatMap(({ base, quote, sources }) => {
@@ -162,10 +148,10 @@ export function crashStopsOfMarkets(
       subject: `${base}/${quote}`,
       exchanges,
       pools: 0,
-      minimum: minimumOf(exchanges, { minSources, sharesVotes: version >= 5 }),
+      minimum: minimumOf(exchanges, minSources),
       maxSpread,
-      spreadLimit: version < 5 ? '0' : (spreadLimit ?? unsetLimit),
-      widerLimit: version < 6 ? UPGRADE : widerLimit,
+      spreadLimit: spreadLimit ?? unsetLimit,
+      widerLimit,
       sharedCoin: sources.map(coinOf).find((coin, at, all) => coin && all.indexOf(coin) < at),
     })
   })

@@ -63,18 +63,12 @@ export const noteKeyOfEntry = (entry: SourceEntry, entries: readonly SourceEntry
 export const mainEntriesOf = (entries: readonly SourceEntry[]): readonly SourceEntry[] =>
   isMixed(entries) ? entries.filter((entry) => !isRateEntry(entry)) : entries
 
-/** Returns the version of Sources that parsed some settings. Each version has added a setting with a default. */
-export function versionOf({ isPrice, spreadLimit }: Pick<SourcesConfig, 'isPrice' | 'spreadLimit'>): 1 | 2 | 3 {
-  if (isPrice !== undefined) return 3
-  return spreadLimit === undefined ? 1 : 2
-}
-
 /** The settings that decide how a list is compared. */
 export type RuleSettings = Pick<SourcesConfig, 'sources' | 'pair' | 'isPrice' | 'minSources' | 'spreadLimit' | 'maxSpread' | 'maxSpreadAbs'>
 
 /** Whether a list is compared by the price rule. Rates, and values that must be equal or may reach zero, are compared like other numbers. */
 export function followsPriceRule(config: RuleSettings): boolean {
-  const isPrice = versionOf(config) === 3 && (config.isPrice === true || config.pair !== undefined)
+  const isPrice = config.isPrice || config.pair !== undefined
   const isRelative = readDecimal(config.maxSpread).coefficient > 0n && readDecimal(config.maxSpreadAbs).coefficient === 0n
   return isPrice && isRelative && !config.sources.some(isRateEntry)
 }
@@ -89,8 +83,7 @@ export function minSourcesOf(config: RuleSettings): number {
 export const voterOf = (entry: SourceEntry): Pick<Vote, 'source'> => ({ source: { title: entry.name, provider: providerOfEntry(entry) } })
 
 /** Applies “Min sources” to the entries that it counts. */
-export const minimumOfList = (config: RuleSettings): Minimum =>
-  minimumOf(mainEntriesOf(config.sources).map(voterOf), { minSources: minSourcesOf(config), sharesVotes: versionOf(config) > 1 })
+export const minimumOfList = (config: RuleSettings): Minimum => minimumOf(mainEntriesOf(config.sources).map(voterOf), minSourcesOf(config))
 
 /** Returns the token in which a pool quotes, if that is used as dollars without a conversion. */
 export const stablecoinOf = (entry: SourceEntry): string | undefined =>

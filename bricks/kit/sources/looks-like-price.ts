@@ -36,7 +36,7 @@ function namesPrice(source: ListedSource): boolean {
 
 /**
  * Whether a list without a pair seems to give a market price: no source may be zero, nothing names another quantity, and the name, a field,
- * a unit or a ticker’s symbol says so. Runs never use this guess. Confirming and upgrading use it to propose the setting “Market price”.
+ * a unit or a ticker’s symbol says so. Runs never use this guess. Confirming uses it to propose the setting “Market price”.
  */
 export function looksLikePrice({ name, pair, sources }: Pick<SourcesConfig, 'name' | 'pair' | 'sources'>): boolean {
   const urls = sources.filter(isUrlEntry)

@@ -19,23 +19,6 @@ export interface Spread {
 
 export const DISAGREE_REMEDY = 'Correct or replace the source that is wrong, or add another.'
 
-/**
- * Returns the largest group of quotes that are within the spread of each other, which must be more than half of all. `outliers` are left
- * out first, unless that alone would leave no majority. `subject` names the sources in the fault.
- * @throws {Fault} `sources_disagree`.
- */
-export function findMajority<Each extends Quote>(quotes: readonly Each[], outliers: readonly Each[], spread: Spread, subject: string) {
-  const excludedOutliers = outliers.length * 2 < quotes.length ? outliers : []
-  const candidates = quotes.filter((quote) => !excludedOutliers.includes(quote))
-  const majority = largestCluster(candidates, spread)
-  if (quotes.length > 0 && majority.length * 2 <= quotes.length) {
-    const amounts = sortByAmount(quotes).map(({ source, amount }) => `${source.title} ${amount}`)
-    const message = `${subject} disagree: ${amounts.join(', ')}. No majority is within ${describeSpread(spread)} of each other.`
-    throw new Fault('sources_disagree', message, { remedy: DISAGREE_REMEDY, retry: true })
-  }
-  return { majority, outliers: excludedOutliers, dissenters: candidates.filter((quote) => !majority.includes(quote)) }
-}
-
 /** Returns the quotes that are more than `threshold` median absolute deviations from the median. Without a threshold, there are none. */
 export function findOutliers<Each extends Quote>(quotes: readonly Each[], threshold: string | undefined): Each[] {
   if (threshold === undefined) return []
@@ -58,21 +41,6 @@ export const describeSpread = ({ maxSpread, maxSpreadAbs = '0' }: Spread): strin
 /** Sorts quotes from the lowest to the highest. */
 export const sortByAmount = <Each extends Quote>(quotes: readonly Each[]): Each[] =>
   quotes.toSorted((a, b) => compareDecimals(readDecimal(a.amount), readDecimal(b.amount)))
-
-/** Returns the largest group that is within the spread. Ties go to the narrowest group. */
-function largestCluster<Each extends Quote>(quotes: readonly Each[], spread: Spread): Each[] {
-  const sorted = sortByAmount(quotes)
-  const amounts = sorted.map(({ amount }) => readDecimal(amount))
-  for (let size = sorted.length; size > 0; size--) {
-    const windows = amounts.flatMap((low, from) => {
-      const high = amounts[from + size - 1]
-      return high && isWithinSpread(low, high, spread) ? [{ from, range: subtract(high, low) }] : []
-    })
-    const [narrowest] = windows.sort((a, b) => compareDecimals(a.range, b.range))
-    if (narrowest) return sorted.slice(narrowest.from, narrowest.from + size)
-  }
-  return []
-}
 
 /** Returns the fault for fewer sources than the minimum. `shortfall` is its first sentence, after which each excluded source is named once. */
 export function tooFewSources(shortfall: string, excluded: readonly { title: string; fault: Fault }[], defaultRemedy: string): Fault {

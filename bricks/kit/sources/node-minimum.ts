@@ -4,7 +4,6 @@ import { type SourceEntry, sourcesConfig } from './schema'
 const ruleSettings = sourcesConfig.pick({ pair: true, isPrice: true, minSources: true, maxSpread: true, maxSpreadAbs: true })
 
 /** Returns how many of `sources` a Sources brick needs, from its settings as a graph or a bundle holds them. */
-export function minSourcesOfNode({ config, version }: { config: unknown; version: number }, sources: SourceEntry[]): number {
-  const { isPrice, ...settings } = ruleSettings.safeParse(config).data ?? ruleSettings.parse({})
-  return minSourcesOf({ ...settings, ...(version >= 3 && { isPrice }), sources })
+export function minSourcesOfNode({ config }: { config: unknown }, sources: SourceEntry[]): number {
+  return minSourcesOf({ ...(ruleSettings.safeParse(config).data ?? ruleSettings.parse({})), sources })
 }

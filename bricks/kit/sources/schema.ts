@@ -7,7 +7,7 @@ import { currencySetting, decimalSetting, durationSetting, pairSetting } from '.
 import { COMBINATIONS } from './combine-rows'
 import { DEFAULT_MAX_SPREAD, MAX_HOURS_LENGTH, MAX_NAME_LENGTH, MAX_SOURCES } from './limits'
 import { entryName, priceEntrySchemas } from './price-entries'
-import { fixedSpreadLimitSetting, spreadLimitSetting } from './spread-limit'
+import { spreadLimitSetting } from './spread-limit'
 
 /** The settings of HTTP fetch. The format follows from the source, and a fallback value would count as an answer. */
 const request = checkedFetchConfig
@@ -52,9 +52,6 @@ export const listedSourceSchema = z.strictObject({
 /** Any entry in the list of a Sources brick. */
 export const sourceEntrySchema = z.discriminatedUnion('kind', [listedSourceSchema, ...priceEntrySchemas])
 
-const listOf = <Entry extends z.ZodType>(entry: Entry) =>
-  z.array(entry).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'sources' })
-
 /** The settings of the Sources brick. */
 export const sourcesConfig = z.object({
   name: z.string().trim().max(MAX_NAME_LENGTH).default('').meta({
@@ -68,7 +65,7 @@ export const sourcesConfig = z.object({
     widget: 'pair',
     description: 'Makes the value a price. Pools, rates, markets and feeds need it.',
   }),
-  sources: listOf(sourceEntrySchema),
+  sources: z.array(sourceEntrySchema).max(MAX_SOURCES).default([]).meta({ title: 'Sources', widget: 'sources' }),
   isPrice: z.boolean().default(false).meta({
     title: 'Market price',
     isGuessed: true,
@@ -119,37 +116,8 @@ export const sourcesConfig = z.object({
   }),
 })
 
-/** Returns the settings of version 2. */
-export function sourcesConfigV2() {
-  const { minSources, maxSpread, outliers } = sourcesConfig.shape
-  return sourcesConfig.omit({ isPrice: true }).extend({
-    minSources: minSources.meta({ ...minSources.meta(), description: 'How many sources must answer and agree.' }),
-    maxSpread: maxSpread.meta({
-      ...maxSpread.meta(),
-      description: 'More than half of the values must be this close to each other. The others do not count towards “Min sources”.',
-    }),
-    spreadLimit: fixedSpreadLimitSetting(),
-    outliers: outliers.meta({
-      ...outliers.meta(),
-      description: 'Excludes values that are more than this many median absolute deviations from the median. 3 is typical.',
-    }),
-  })
-}
-
-/** Returns the settings of version 1. */
-export const sourcesConfigV1 = () =>
-  sourcesConfigV2()
-    .omit({ spreadLimit: true, pair: true, rpcTimeoutMs: true, lowerOfBoth: true })
-    .extend({
-      sources: listOf(
-        listedSourceSchema
-          .omit({ kind: true, invert: true, quote: true })
-          .extend({ guards: guards.omit({ proposedRange: true, positive: true }).default({}) }),
-      ),
-    })
-
 export type ListedSource = z.output<typeof listedSourceSchema>
 export type SourceEntry = z.output<typeof sourceEntrySchema>
 
-/** The settings of any version, with defaults applied. */
-export type SourcesConfig = Omit<z.output<typeof sourcesConfig>, 'isPrice'> & { isPrice?: boolean }
+/** The settings with defaults applied. */
+export type SourcesConfig = z.output<typeof sourcesConfig>

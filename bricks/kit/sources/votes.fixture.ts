@@ -22,7 +22,7 @@ export function describeComparison<Settings extends { minSources?: number }>(
   settings: Settings,
 ): string | Fault {
   const votes = votesOf(text)
-  const minimum = minimumOf(votes, { minSources: settings.minSources ?? 2, sharesVotes: true })
+  const minimum = minimumOf(votes, settings.minSources ?? 2)
   const found = attempt(() => compare(votes, { ...settings, minimum }, 'The sources'))
   if (found instanceof Fault) return found
   const left = [...found.outliers, ...found.dissenters].map(({ amount }) => `not ${amount}`)

@@ -28,7 +28,6 @@ export function findSourcesBrick(graph: Graph, id: string | undefined, option: s
   if (lists.length === 0)
     throw new UsageError('The workflow has no Sources brick, outside its custom bricks, to which a source can be added.')
   if (!only || other) throw new UsageError(`Choose the Sources brick: ${lists.map((node) => `${option} ${node.id}`).join(', ')}.`)
-  if (only.version < 2) throw new UsageError('Adding a source needs version 2 of Sources. Upgrade the brick.')
   return only
 }
 
@@ -40,8 +39,7 @@ export async function joinSources(
 ): Promise<Outcome> {
   const [before, isDrawn] = 'feed' in to ? [to.feed.settings, to.isDrawn] : [to.node.config, true]
   const listed = 'feed' in to ? NO_VALUES : await readListValues(to.graph, to.node, context)
-  const version = 'feed' in to ? undefined : to.node.version
-  const probed = await reviewAddresses(addresses, before, listed, { ...context, version })
+  const probed = await reviewAddresses(addresses, before, listed, context)
   const { pair } = probed.settings
   if (probed.reviews.some(({ questions }) => questions.length > 0)) return { reviews: [], addresses: probed.reviews }
   if (pair === undefined && urls.some(({ quote }) => quote)) throw new UsageError('--quote needs a pair, to which it converts. Add --pair.')
@@ -95,12 +93,12 @@ function warnAboutFeed(graph: Graph, { feed, recipeOption }: Extract<Destination
 
 /** Returns how many entries a Sources brick has, and how many of them a run needs. */
 export function countSources(graph: Graph, id: string): { count: number; min: number; isMixed: boolean } {
-  const { config = {}, version = 1 } = graph.nodes.find((node) => node.id === id) ?? {}
+  const { config = {} } = graph.nodes.find((node) => node.id === id) ?? {}
   const sources = entriesIn(config).filter((entry) => entry !== undefined)
   return {
     count: sources.length,
     isMixed: isMixed(sources),
-    min: minSourcesOfNode({ config, version }, sources),
+    min: minSourcesOfNode({ config }, sources),
   }
 }
 

@@ -76,7 +76,7 @@ function floorOf(step: BundleStep): Pick<Floor, 'min' | 'max' | 'substitute'> | 
   if (entries.length === 0) return undefined
   const canOutrank = comparesProviders(step)
   const voters = entries.map((entry) => ({ source: { title: entry.name, provider: providerOfEntry(entry) } }))
-  const { needed, count } = minimumOf(voters, { minSources: minSourcesOf(step), sharesVotes: step.version > 1 })
+  const { needed, count } = minimumOf(voters, minSourcesOf(step))
   /** Returns the limit beyond which too few sources are left. */
   function limitOf(side: 'min' | 'max'): string {
     const strictness = (limit: string) => (limit === '' ? -Number.MAX_VALUE : Number(limit) * (side === 'min' ? 1 : -1))

@@ -38,7 +38,7 @@ export function listOverrulingRanges(content: BundleContent): OverrulingRange[] 
   return [...new Map([...listed, ...found].map((range) => [range.node, range])).values()]
 }
 
-/** Changes the brick of such a range so that it passes what the sources agree on, except zero. Sources must have version 2 or later. */
+/** Changes the brick of such a range so that it passes what the sources agree on, except zero. */
 export function loosenRange(node: GraphNode): GraphNode {
   const config = node.brick === 'bound' ? { ...node.config, min: ZERO_GUARD, max: '' } : loosenRanges(node.config)
   return { ...node, config: graphNodeSchema.shape.config.parse(config) }

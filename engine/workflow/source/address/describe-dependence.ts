@@ -1,19 +1,14 @@
-import { isChainEntry, isPoolEntry, mainEntriesOf, minimumOfList, versionOf, voterOf } from '../../../../bricks/kit/sources/entry-traits'
-import { minSourcesOfNode } from '../../../../bricks/kit/sources/node-minimum'
+import { isChainEntry, isPoolEntry, mainEntriesOf, minimumOfList, voterOf } from '../../../../bricks/kit/sources/entry-traits'
 import type { PriceEntry } from '../../../../bricks/kit/sources/price-entries'
 import { sourcesConfig } from '../../../../bricks/kit/sources/schema'
 import type { GraphNode } from '../../graph/graph'
 
-/**
- * Says if a Sources brick, with the proposed entries added, could not write without its pools, or without them and one exchange. Without
- * `version`, the brick is of the newest one.
- */
-export function describeDependence(settings: GraphNode['config'], proposed: readonly PriceEntry[], version?: number): string[] {
+/** Says if a Sources brick, with the proposed entries added, could not write without its pools, or without them and one exchange. */
+export function describeDependence(settings: GraphNode['config'], proposed: readonly PriceEntry[]): string[] {
   const listed = Array.isArray(settings.sources) ? settings.sources : []
   const config = sourcesConfig.safeParse({ ...settings, sources: [...listed, ...proposed] }).data
   if (proposed.length === 0 || !config?.sources.some(isPoolEntry)) return []
-  const minSources = minSourcesOfNode({ config, version: version ?? versionOf(config) }, config.sources)
-  const { needed, count } = minimumOfList({ ...config, minSources })
+  const { needed, count } = minimumOfList(config)
   const offChain = count(
     mainEntriesOf(config.sources)
       .filter((entry) => !isChainEntry(entry))

@@ -26,8 +26,6 @@ export interface ProbeOptions {
   nowMs: number
   /** The settings of the Sources brick that the source would join. To confirm an entry again, leave that entry out of them. */
   settings?: GraphNode['config'] | undefined
-  /** The version of that brick, which decides its unset minimum. The default is the newest. */
-  version?: number | undefined
 }
 
 const RPC_TIMEOUT_MS = 8000
@@ -40,7 +38,7 @@ const MAX_CODE_BYTES = 262_144
  * @example
  * const { pair, candidates } = await probeAddress({ chain: 'eip155:1', address: token }, { host, nowMs: Date.now() })
  */
-export async function probeAddress(query: AddressQuery, { host, nowMs, settings = {}, version }: ProbeOptions): Promise<AddressResult> {
+export async function probeAddress(query: AddressQuery, { host, nowMs, settings = {} }: ProbeOptions): Promise<AddressResult> {
   const address = readAddress(query.address)
   const given = readPair(query.pair) ?? pairSetting().safeParse(settings.pair).data
   const at = await openRecentBlock(host.chain, query.chain, nowMs, RPC_TIMEOUT_MS)
@@ -81,7 +79,7 @@ export async function probeAddress(query: AddressQuery, { host, nowMs, settings 
   )
   const proposed = candidates.flatMap(({ entry, isSelected }) => (isSelected ? entry : []))
   const isPasted = proposed.some((entry) => isChainEntry(entry) && isSameAddress(entry.contract, address))
-  const dependence = isPasted ? [] : describeDependence({ ...settings, pair }, proposed, version)
+  const dependence = isPasted ? [] : describeDependence({ ...settings, pair }, proposed)
   return { summary, pair, candidates, quoteMarkets, questions, notes: [...notes, ...dependence] }
 }
 

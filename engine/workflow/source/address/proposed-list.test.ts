@@ -84,6 +84,6 @@ it.each([
 
 it('the note counts the unset minimum of the brick’s version', () => {
   const { sources } = proposeFor(['USD', 'USD', 'USD'], Object.keys(CURRENCIES)).config
-  expect(describeDependence({ pair }, sources, 2).join()).toContain('A run needs 4 of the 7 sources, and 4 are off chain.')
-  expect(describeDependence({ pair }, sources, 3)).toEqual([])
+  expect(describeDependence({ pair, minSources: 4 }, sources).join()).toContain('A run needs 4 of the 7 sources, and 4 are off chain.')
+  expect(describeDependence({ pair }, sources)).toEqual([])
 })
