@@ -3,7 +3,6 @@ import type { Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import { eventAt } from '../kit/sighting.fixture'
 import brick from '.'
-import v1 from './v1'
 
 async function play(values: number[], everyMinutes: number, config = {}) {
   let state: Value = null
@@ -45,9 +44,4 @@ test('events that are made up for count by their blocks’ times', async () => {
 test('the value of a chain event holds until the next event', async () => {
   const given = { state: [{ atMs: 0, amount: '100' }], inputs: { value: '50' }, trigger: eventAt(86_400_000) }
   expect((await runBrick(brick, given)).outputs).toMatchObject({ percent: '-50' })
-  expect((await runBrick(v1, given)).outputs).toEqual({})
-})
-
-test('version 1 ignores a move from 0', async () => {
-  expect((await runBrick(v1, { state: [{ atMs: 0, amount: '0' }], inputs: { value: '-80' }, nowMs: 600_000 })).outputs).toEqual({})
 })

@@ -11,18 +11,17 @@ export const memorySchema = z.object({
 
 type Memory = z.output<typeof memorySchema>
 
-/** Returns what to compare `amount` with for each feed, and the fields to store if it passes. */
-export type FeedComparison = (
-  feeds: readonly SettledValue[],
-  amount: string,
-  last: Memory | undefined,
-) => { baselines: readonly Baseline[]; memory?: Pick<Memory, 'feedTimesMs'> }
+/** What to compare the input with for each feed, and the fields to store if it passes. */
+interface FeedComparison {
+  baselines: readonly Baseline[]
+  memory?: Pick<Memory, 'feedTimesMs'>
+}
 
 /**
  * Compares the input with a feed’s amount only if the feed holds that same quantity. For any other feed, the baseline is the input that
  * passed last, and the feed only tells whether and when it was written.
  */
-export const compareLikeWithLike: FeedComparison = (feeds, amount, last) => {
+export function compareLikeWithLike(feeds: readonly SettledValue[], amount: string, last: Memory | undefined): FeedComparison {
   const baselines = feeds.map((feed, index): Baseline => {
     if (!feed.otherValue) return holdsRounded(feed, amount) ? { ...feed, amount } : feed
     if (!last) return { amount, updatedAtMs: 0 }

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import type { SettledValue, Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import deviation from '.'
-import v2 from './v2'
 
 const nowMs = 1_795_357_920_214
 const minutes = (count: number) => count * 60_000
@@ -60,19 +59,18 @@ describe('what passes', () => {
 })
 
 describe('on a schedule', () => {
-  const isDue = async (brick: typeof v2 | typeof deviation, heartbeatMs: number, spareMs: number, hasFeed: boolean) => {
+  const isDue = async (heartbeatMs: number, spareMs: number, hasFeed: boolean) => {
     const last = hasFeed ? { settled: [settled('1000', 1000)] } : { state: { amount: '1000', timeMs: nowMs - 1000 } }
     const nextRunMs = nowMs - 1000 + heartbeatMs - spareMs
-    return (await runBrick(brick, { config: { heartbeatMs }, inputs: { value: '1000' }, nowMs, nextRunMs, ...last })).outputs.due
+    return (await runBrick(deviation, { config: { heartbeatMs }, inputs: { value: '1000' }, nowMs, nextRunMs, ...last })).outputs.due
   }
   it.each([
     [minutes(60), 45_000, true],
     [minutes(60), 45_000, false],
     [20_000, 10_000, true],
   ])('a heartbeat of %i ms passes unless the next run has %i ms for its write (feed: %s)', async (heartbeatMs, landingMs, hasFeed) => {
-    expect(await isDue(deviation, heartbeatMs, landingMs, hasFeed)).toBe(false)
-    expect(await isDue(deviation, heartbeatMs, landingMs - 1, hasFeed)).toBe(true)
-    expect(await isDue(v2, heartbeatMs, landingMs - 1, hasFeed)).toBe(false)
+    expect(await isDue(heartbeatMs, landingMs, hasFeed)).toBe(false)
+    expect(await isDue(heartbeatMs, landingMs - 1, hasFeed)).toBe(true)
   })
 })
 

@@ -1,16 +1,7 @@
 import { amountOf, compareDecimals, Fault, type GateContext, readDecimal } from '../kit'
-import type { RunClock } from '../kit/time/event-time'
-import { type FeedComparison, holdsOtherValue, memorySchema } from './baselines'
+import { eventTimeMs } from '../kit/time/event-time'
+import { compareLikeWithLike, holdsOtherValue, memorySchema } from './baselines'
 import { decide } from './decide'
-
-/** What differs between the brick’s versions. */
-export interface Rules {
-  /** The clock of the heartbeat where there is no feed. A feed’s age is always measured by the run’s time. */
-  clock: RunClock
-  compareFeeds: FeedComparison
-  /** Set if the heartbeat is an upper limit, for which the brick needs the time of the next run. */
-  looksAhead?: true
-}
 
 export const DIRECTIONS = { either: { verb: 'moved', sign: 0 }, up: { verb: 'rose', sign: 1 }, down: { verb: 'fell', sign: -1 } }
 
@@ -23,9 +14,10 @@ interface Config {
 }
 
 /** Decides whether the input passes, and stores the new baseline. */
-export function passes(context: GateContext<Config>, rules: Rules): boolean {
+export function passes(context: GateContext<Config>): boolean {
   const { config, inputs, nowMs, state, remember, settled, explain } = context
-  const timeMs = rules.clock(context)
+  // This is the clock of the heartbeat where there is no feed. A feed’s age is measured by the run’s time.
+  const timeMs = eventTimeMs(context)
   const amount = amountOf(inputs.value)
   if (amount === undefined)
     throw new Fault('input_missing', 'No number arrived at Deviation.', { remedy: 'Wire a decimal or a price to it.' })
@@ -40,8 +32,8 @@ export function passes(context: GateContext<Config>, rules: Rules): boolean {
     remember(last)
     explain?.(`the baseline is now ${amount}`)
   }
-  const feeds = readsFeeds ? rules.compareFeeds(settled, amount, last) : undefined
-  const nextRunMs = rules.looksAhead && context.nextRunMs
+  const feeds = readsFeeds ? compareLikeWithLike(settled, amount, last) : undefined
+  const { nextRunMs } = context
   const verdict = feeds
     ? decide(amount, { nowMs, nextRunMs }, feeds.baselines, config)
     : decide(amount, { nowMs: timeMs, nextRunMs }, last ? [{ amount: last.amount, updatedAtMs: last.timeMs }] : [], config)

@@ -1,11 +1,38 @@
 import * as z from 'zod'
 import { type ConfigIssue, compareDecimals, decimalSetting, durationSetting, isDecimal, readDecimal, signedDecimalSetting } from '../kit'
 
-export const v1ConfigSchema = z.object({
-  percent: decimalSetting()
-    .refine((percent) => percent !== '0', 'Use more than 0, because a limit of 0 would hold every change.')
+const isPositivePercent = (text: string): boolean => text !== '0' && decimalSetting().safeParse(text).success
+
+const rangeEnd = () =>
+  z
+    .string()
+    .refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')
+    .optional()
+
+export const configSchema = z.object({
+  percent: z
+    .string()
+    .refine((text) => text === '' || isPositivePercent(text), 'Use a plain number above 0, such as 2.5, or leave it empty.')
     .default('10')
-    .meta({ title: 'Max jump', widget: 'number', unit: '%', description: 'The max change from the last written value.' }),
+    .meta({
+      title: 'Max jump',
+      widget: 'number',
+      unit: '%',
+      description: 'The max change from the last written value.',
+      placeholder: 'no limit',
+    }),
+  expectedMin: rangeEnd().meta({
+    title: 'Expected min',
+    widget: 'number',
+    placeholder: 'no limit',
+    description: 'A lower value is held. Releasing it moves this limit below that value. A min above 0 always refuses 0 and less.',
+  }),
+  expectedMax: rangeEnd().meta({
+    title: 'Expected max',
+    widget: 'number',
+    placeholder: 'no limit',
+    description: 'A higher value is held. Releasing it moves this limit above that value.',
+  }),
   releaseAfterMs: durationSetting(1000, 31_536_000_000).optional().meta({
     title: 'Release after',
     widget: 'duration',
@@ -24,38 +51,6 @@ export const v1ConfigSchema = z.object({
     description: 'The time at which that hold began. The acceptance applies to no other hold.',
     advanced: true,
   }),
-})
-
-const { percent: _, ...releaseSettings } = v1ConfigSchema.shape
-
-const rangeEnd = () =>
-  z
-    .string()
-    .refine((text) => text === '' || isDecimal(text), 'Use a plain number such as -0.5, or leave it empty.')
-    .optional()
-
-export const configSchema = z.object({
-  percent: z
-    .string()
-    .refine(
-      (text) => text === '' || v1ConfigSchema.shape.percent.safeParse(text).success,
-      'Use a plain number above 0, such as 2.5, or leave it empty.',
-    )
-    .default('10')
-    .meta({ ...v1ConfigSchema.shape.percent.meta(), placeholder: 'no limit' }),
-  expectedMin: rangeEnd().meta({
-    title: 'Expected min',
-    widget: 'number',
-    placeholder: 'no limit',
-    description: 'A lower value is held. Releasing it moves this limit below that value. A min above 0 always refuses 0 and less.',
-  }),
-  expectedMax: rangeEnd().meta({
-    title: 'Expected max',
-    widget: 'number',
-    placeholder: 'no limit',
-    description: 'A higher value is held. Releasing it moves this limit above that value.',
-  }),
-  ...releaseSettings,
   proposed: z.boolean().optional().meta({
     title: 'Proposed for one provider',
     widget: 'toggle',

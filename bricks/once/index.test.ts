@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import { runSteps } from '../kit/run-steps.fixture'
 import once from '.'
-import v1 from './v1'
 
 it('passes every value until the engine reports a write, and none afterwards', async () => {
   const runs = await runSteps(once, {}, [{ inputs: { value: '0' } }, { inputs: { value: '2' } }])
@@ -15,10 +14,8 @@ it('passes every value until the engine reports a write, and none afterwards', a
   expect(later.reasons).toEqual([expect.stringContaining('already been done once')])
 })
 
-it('signals without a value, and continues from the state of version 1', async () => {
+it('signals without a value', async () => {
   expect((await runBrick(once, { inputs: { run: true } })).outputs).toEqual({ pass: true })
-  const state = v1.state?.afterWrite?.(null, 0) ?? null
-  expect((await runBrick(once, { inputs: { run: true }, state })).outputs).toEqual({})
 })
 
 it('passes again from its re-armed state, which it has only if it is set to', async () => {

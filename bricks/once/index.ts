@@ -1,6 +1,9 @@
 import * as z from 'zod'
 import { defineBrick, formatType, type OutputTypes } from '../kit'
-import v1, { PASSED, WRITTEN } from './v1'
+import { migrate } from './migrate'
+
+/** The state holds no time or value, so that a repeated attempt leaves the same state and supersedes the open item of a failed one. */
+const [PASSED, WRITTEN] = ['passed', 'written']
 
 const config = z.object({
   rearm: z.boolean().optional().meta({
@@ -11,9 +14,10 @@ const config = z.object({
   }),
 })
 
-const once = defineBrick({
+export default defineBrick({
   id: 'once',
   version: 2,
+  migrate,
   kind: 'state',
   title: 'Only once',
   summary: 'Stops a call or message from repeating. Add the call first: its “How often?” adds this brick for you.',
@@ -49,5 +53,3 @@ const once = defineBrick({
     return { ...(value !== undefined && { value }), pass: true }
   },
 })
-
-export default { ...once, earlier: [v1] }

@@ -104,13 +104,8 @@ describe('a typed default', () => {
     expect(await outputsOf(settings('1893456000000'), 5)).toMatchObject([{ value: 1_893_456_000_000 }])
     expect(await outputsOf(settings('0x10'), price('1'))).toMatchObject([{ value: { amount: '16' } }])
   })
-  it('is refused as a time if it could be seconds, and earlier versions warn of it', () => {
+  it('is refused as a time if it could be seconds', () => {
     const config = settings('1893456000')
     expect(previous.check?.({ config, inputs })).toMatchObject([{ code: 'time_unit', fix: { value: '2030-01-01T00:00:00Z' } }])
-    for (const { replaced } of previous.earlier) {
-      expect(replaced.misreads(config, { inputs })).toContain('2030-01-01T00:00:00Z as Unix seconds, but 1970-01-22T21:57:36Z')
-      expect(replaced.misreads(settings('0'), { inputs })).toBeUndefined()
-      expect(replaced.misreads(config, { inputs: { value: parseType('decimal') } })).toBeUndefined()
-    }
   })
 })

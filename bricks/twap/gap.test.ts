@@ -3,7 +3,6 @@ import type { Brick } from '../kit'
 import { type RunStep, runSteps } from '../kit/run-steps.fixture'
 import { eventAt } from '../kit/sighting.fixture'
 import twap from '.'
-import v1 from './v1'
 
 const MINUTE = 60_000
 const scheduled = (minute: number, value = '3000'): RunStep => ({
@@ -38,7 +37,4 @@ it('sees no gap between chain events, unless a limit is set or the value comes f
   expect(await last(steps)).toMatchObject({ value: '3000', full: true })
   expect(await last(steps, { maxGapMs: 120 * MINUTE })).toMatchObject({ value: '2000', full: false })
   expect(await last(steps.map((step) => ({ ...step, offChain: true })))).toMatchObject({ value: '2000', full: false })
-})
-it('keeps version 1 counting a gap with the value before it', async () => {
-  expect(await last([...hour, scheduled(72 * 60, '2000')], {}, v1)).toMatchObject({ value: '3000', full: true })
 })

@@ -15,6 +15,8 @@ export interface StoredBrick {
   isFromContract(input: string): boolean
   /** Whether a schedule ever starts two runs less than `spanMs` apart. It is undefined without a schedule. */
   hasRunsWithin(spanMs: number): boolean | undefined
+  /** Whether the workflow’s trigger watches a chain. It is undefined if the trigger is unknown. */
+  isChainTriggered?: boolean | undefined
 }
 
 /**

@@ -10,9 +10,6 @@ const sightingIn = (trigger: Value): Sighting | undefined =>
 /** Returns the block in which a chain trigger fired, or undefined for the input of any other trigger. */
 export const triggerBlockOf = (trigger: Value): SightedBlock | undefined => sightingIn(trigger)?.block
 
-/** Chooses the time, in Unix ms, at which a stateful brick counts the current run. */
-export type RunClock = (context: { trigger: Value; nowMs: number }) => number
-
 /**
  * The clock of stateful bricks, in Unix ms: the block’s time behind a chain trigger, and the run’s time otherwise. Runs are a poor clock
  * for a chain, because the events of one transaction run seconds apart, and hours of events are caught up within minutes.
@@ -20,7 +17,7 @@ export type RunClock = (context: { trigger: Value; nowMs: number }) => number
  * @example
  * eventTimeMs({ trigger: { scheduledAtMs: 60_000 }, nowMs: 60_250 }) // => 60_250
  */
-export const eventTimeMs: RunClock = ({ trigger, nowMs }) => triggerBlockOf(trigger)?.timeMs ?? nowMs
+export const eventTimeMs = ({ trigger, nowMs }: { trigger: Value; nowMs: number }): number => triggerBlockOf(trigger)?.timeMs ?? nowMs
 
 /**
  * How a stateful brick’s input relates to the runs.

@@ -87,6 +87,7 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
         isWired: (output) => running.wires.some(({ from }) => from.node === id && from.port === output),
         isFromContract: (input) => isFromContract(wires.find(({ to }) => to.port === input)?.from),
         hasRunsWithin: (spanMs) => trigger && schedulesRunsWithin(bricks.get(trigger.id), trigger.config, spanMs),
+        isChainTriggered: trigger && bricks.get(trigger.id)?.trigger?.watch !== undefined,
       })
       migrations.set(id, migration)
       nodes.set(id, { ...node, config: migration.config })
