@@ -3,7 +3,7 @@ import { useCallback } from 'react'
 import { importOnDemand } from '@/app/_client/import-on-demand'
 import { toProblem } from '@/app/_client/problem'
 import { toast } from '@/app/_ui/overlays/toast'
-import { type Fix, type Graph, valueAt } from '@/engine/core'
+import type { Fix } from '@/engine/core'
 import { withBricks } from './catalogue/load-bricks'
 import { applyFix } from './edit/apply-fix'
 import type { Edit } from './edit/nodes'
@@ -37,23 +37,11 @@ export function useFix(): (fix: Fix, onApplied?: () => void) => void {
           const replaced = replaceWithSources(graph, fix)
           commitLoaded(replaced, replaced?.notes)
         }, warn)
-      const edit = applyFix(graph, fix, catalogue, compiled.views)
-      if (!edit || fix.kind !== 'upgrade-node' || !loosensRange(graph, fix)) return commitFix(store, fix, edit, onApplied)
-      importOnDemand(() => import('@/engine/workflow/source')).then(({ placeLoosenedRange }) => {
-        const placed = placeLoosenedRange(edit.graph, fix.node)
-        if (placed) commitLoaded({ ...edit, graph: placed })
-        else toast.warn(editorTexts.fixes.noHold)
-      }, warn)
+      commitFix(store, fix, applyFix(graph, fix, catalogue, compiled.views), onApplied)
     },
     [store],
   )
 }
-
-/** Whether an upgrade makes the ranges of Sources 1 proposed ones, which may belong in a Jump limit. */
-const loosensRange = ({ nodes }: Graph, { node, config: { sources } }: Extract<Fix, { kind: 'upgrade-node' }>): boolean =>
-  nodes.some(({ id, version }) => id === node && version === 1) &&
-  Array.isArray(sources) &&
-  sources.some((source) => valueAt(source, ['guards', 'proposedRange']))
 
 function commitFix(store: EditorStore, fix: Fix, edit: Edit | undefined, onApplied?: () => void): void {
   if (!edit) return void toast.warn(editorTexts.fixes.gone)

@@ -104,5 +104,4 @@ export const addressRequestSchema = addressQuerySchema.extend({
   settings: z.record(z.string(), z.json()).optional().meta({
     description: 'The settings of the Sources brick that the entries would join. To confirm an entry again, leave that entry out.',
   }),
-  version: z.int().min(1).optional().meta({ description: 'The version of that Sources brick. The default is the newest.' }),
 })

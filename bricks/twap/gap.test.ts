@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import type { Brick } from '../kit'
 import { type RunStep, runSteps } from '../kit/run-steps.fixture'
 import { eventAt } from '../kit/sighting.fixture'
 import twap from '.'
@@ -12,7 +11,7 @@ const scheduled = (minute: number, value = '3000'): RunStep => ({
 })
 const event = (minute: number, value: string): RunStep => ({ inputs: { value }, trigger: eventAt(minute * MINUTE) })
 const hour = Array.from({ length: 13 }, (_, index) => scheduled(5 * index))
-const last = async (steps: RunStep[], config = {}, brick: Brick = twap) => (await runSteps(brick, config, steps)).at(-1)?.outputs
+const last = async (steps: RunStep[], config = {}) => (await runSteps(twap, config, steps)).at(-1)?.outputs
 
 it.each([5, 10, 15])('bridges %i minutes on a schedule of 5', async (minutes) => {
   expect(await last([...hour, scheduled(60 + minutes, '2000')])).toMatchObject({ value: '3000', full: true })

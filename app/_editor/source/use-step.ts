@@ -64,7 +64,7 @@ export function useStep(
   const range = present?.range ? undefined : (kept?.proposedRange ?? proposal.guards.range ?? kept?.range)
   const proposedGuards = {
     maxAgeMs: present?.age ? undefined : (proposal.guards.maxAgeMs ?? (confirmed?.time && kept?.maxAgeMs)),
-    ...(isForSources && !kept?.range && !peers?.hasFixedRanges ? { proposedRange: range } : { range }),
+    ...(isForSources && !kept?.range ? { proposedRange: range } : { range }),
     positive: kept?.positive,
   }
   // A reader’s value may be tested by a Condition at any later time, so a guessed limit applies only if the user turns it on.

@@ -20,7 +20,6 @@ export const commandTexts = {
     addBrick: (brick: string) => `Add ${brick}`,
   },
   fixes: {
-    noHold: 'This range cannot be moved for you. Add a Jump limit with an expected range before the write, then remove the source’s range.',
     gone: 'This fix no longer applies, because the workflow has changed.',
     done: (fix: string) => `${fix}: done.`,
   },

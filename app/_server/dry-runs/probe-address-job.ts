@@ -9,12 +9,12 @@ const LIMITS = { requests: 2000, bytes: 32_000_000, timeMs: 0 }
 
 /** Looks at an address. It may read only the given chain and the known exchanges. */
 export async function performProbeAddress(
-  { body: { settings, version, ...query } }: JobNamed<'probeAddress'>,
+  { body: { settings, ...query } }: JobNamed<'probeAddress'>,
   outside: JobHttp,
 ): Promise<AddressResult> {
   const http = permitOnly(outside, { permissions: { hosts: PROBE_HOSTS, chainsRead: [query.chain], gatewayTrust: false }, limits: LIMITS })
   try {
-    return await probeAddress(query, { host: { http, chain: chainOverHttp(http) }, nowMs: Date.now(), settings, version })
+    return await probeAddress(query, { host: { http, chain: chainOverHttp(http) }, nowMs: Date.now(), settings })
   } catch (error) {
     // A guard’s fault, such as that of an empty pool, has no HTTP status, and is not a server bug.
     if (!(error instanceof Fault) || statuses[error.code] !== undefined) throw error

@@ -7,7 +7,6 @@ import { fakeHttp, runBrick } from '../run-brick.fixture'
 
 const NOW_MS = Date.UTC(2027, 0, 3)
 const CRASH_MS = NOW_MS - 600_000
-const at = (brick, version: number) => [brick, ...brick.earlier].find((each) => each.version === version)
 const stopsOf = (brick, config) => brick.source.crashStops(brick.config.parse(config))
 const range = (count: number) => Array.from({ length: count }, (_, index) => index)
 
@@ -44,43 +43,42 @@ describe('a made-up crash stops exactly the lists that are warned of', () => {
   const SETTINGS = [{}, { spreadLimit: '25' }, { spreadLimit: '200' }, { minSources: 3 }, { minSources: 4 }, { maxSpread: '0' }]
   const mixes = range(5).flatMap((exchanges) => range(4).map((count) => [...apis(exchanges), ...pools(count)]))
 
-  it.each([2, 3].flatMap((version) => SETTINGS.map((settings) => [version, settings])))('Sources %d with %j', async (version, settings) => {
+  it.each(SETTINGS)('Sources with %j', async (settings) => {
     for (const list of mixes.filter(({ length }) => length >= (settings.minSources ?? 1))) {
-      const [brick, config] = [at(sources, version), { ...PAIR, sources: list, ...settings }]
-      const stops = (await stopsInCrash(brick, config)) || (await stopsInCrash(brick, config, true))
-      expect(stopsOf(brick, config).length > 0, list.map(({ name }) => name).join()).toBe(stops)
+      const config = { ...PAIR, sources: list, ...settings }
+      const stops = (await stopsInCrash(sources, config)) || (await stopsInCrash(sources, config, true))
+      expect(stopsOf(sources, config).length > 0, list.map(({ name }) => name).join()).toBe(stops)
     }
   })
 
   it.each([
-    [1, { name: 'TKN / USD', sources: apis(3) }, /^Upgrade/],
-    [2, { name: 'TKN / USD', sources: apis(3) }, /^Upgrade/],
-    [3, { name: 'TKN / USD', sources: apis(3) }, /^Turn on “Market price”\.$/],
-    [3, { name: 'TKN / USD', sources: apis(3), isPrice: true }, /^$/],
-    [3, { ...PAIR, sources: apis(3), maxSpreadAbs: '0.01' }, /^Set “Absolute spread” to 0\.$/],
-    [3, { ...PAIR, sources: apis(3), maxSpreadAbs: '0.01', spreadLimit: '25' }, /^Set “Absolute spread” to 0, and clear “Spread limit”\.$/],
-    [3, { name: 'TKN / USD', sources: apis(3), maxSpreadAbs: '0.01' }, /^Set “Absolute spread” to 0\. Also turn on “Market price”\.$/],
-    [3, { ...PAIR, sources: apis(3), maxSpreadAbs: '0' }, /^$/],
-    [3, MIXED, /^Set “Spread limit” to 200/],
-    [3, { ...MIXED, spreadLimit: '200' }, /^$/],
-    [3, { ...MIXED, sources: [rateEntry(9), ...pools(1)] }, /^Add three/],
-    [3, { ...PAIR, sources: [...apis(3), ...pools(2)], minSources: 4 }, /^Set “Min sources” to 3\.$/],
-    [3, { ...PAIR, sources: [...apis(2), ...pools(2)], spreadLimit: '50' }, /^Add a third.* Clear “Spread limit”/],
-    [3, { ...PAIR, sources: [...apis(2), urlEntry('s1', { name: 'Twin' })] }, /^Add a third/],
-  ])('Sources %d, list %#, is told what to change', async (version, config, remedy) => {
-    const stops = stopsOf(at(sources, version), config)
+    [{ name: 'TKN / USD', sources: apis(3) }, /^Turn on “Market price”\.$/],
+    [{ name: 'TKN / USD', sources: apis(3), isPrice: true }, /^$/],
+    [{ ...PAIR, sources: apis(3), maxSpreadAbs: '0.01' }, /^Set “Absolute spread” to 0\.$/],
+    [{ ...PAIR, sources: apis(3), maxSpreadAbs: '0.01', spreadLimit: '25' }, /^Set “Absolute spread” to 0, and clear “Spread limit”\.$/],
+    [{ name: 'TKN / USD', sources: apis(3), maxSpreadAbs: '0.01' }, /^Set “Absolute spread” to 0\. Also turn on “Market price”\.$/],
+    [{ ...PAIR, sources: apis(3), maxSpreadAbs: '0' }, /^$/],
+    [MIXED, /^Set “Spread limit” to 200/],
+    [{ ...MIXED, spreadLimit: '200' }, /^$/],
+    [{ ...MIXED, sources: [rateEntry(9), ...pools(1)] }, /^Add three/],
+    [{ ...PAIR, sources: [...apis(3), ...pools(2)], minSources: 4 }, /^Set “Min sources” to 3\.$/],
+    [{ ...PAIR, sources: [...apis(2), ...pools(2)], spreadLimit: '50' }, /^Add a third.* Clear “Spread limit”/],
+    [{ ...PAIR, sources: [...apis(2), urlEntry('s1', { name: 'Twin' })] }, /^Add a third/],
+  ])('list %# is told what to change', async (config, remedy) => {
+    const stops = stopsOf(sources, config)
     expect(stops.map((stop) => stop.remedy).join(' ')).toMatch(remedy)
-    expect(await stopsInCrash(at(sources, version), config, true)).toBe(stops.length > 0)
+    expect(await stopsInCrash(sources, config, true)).toBe(stops.length > 0)
   })
 
-  it.each([1, 2, 3, 4, 5, 6])('Price oracle %d', async (version) => {
-    const brick = at(priceOracle, version)
-    const all = [{}, { spreadLimit: '25' }, { spreadLimit: '200' }, { allowNegative: true }]
-    for (const settings of all.filter((each) => Object.keys(each).every((key) => key in brick.config.shape)))
+  it('Price oracle', async () => {
+    const all = [{}, { spreadLimit: '0' }, { spreadLimit: '25' }, { spreadLimit: '200' }, { allowNegative: true }]
+    for (const settings of all)
       for (const count of [1, 2, 3, 4]) {
         const custom = range(count).map((index) => ({ name: `s${index}`, url: `https://s${index}.example/` }))
         const config = { ...PAIR, sources: [], custom, minSources: Math.min(count, 3), ...settings }
-        expect(stopsOf(brick, config).length > 0, `${count} ${JSON.stringify(settings)}`).toBe(await stopsInCrash(brick, config))
+        expect(stopsOf(priceOracle, config).length > 0, `${count} ${JSON.stringify(settings)}`).toBe(
+          await stopsInCrash(priceOracle, config),
+        )
       }
   })
 })

@@ -5,7 +5,6 @@ import type { Graph, GraphNode } from '../../workflow/graph/graph'
 import { syncParameters } from '../../workflow/graph/parameters/sync-parameters'
 import {
   asProposed,
-  canProposeRange,
   choicesOfReader,
   confirmedSettings,
   countedCurrencyOf,
@@ -84,9 +83,6 @@ export async function confirmEntry(
 ): Promise<Outcome> {
   const { choices, responseFile, requestFlags, combine = entry.combine, invert = entry.invert, quote = entry.quote } = source
   if (choices.final) throw new UsageError('Sources reads live numbers. For a final result, confirm its URL with --final and --out.')
-  if (source.proposesRange && !canProposeRange(node))
-    throw new UsageError('--range proposed needs version 2 of Sources. Upgrade the brick, or pass --range MIN..MAX.')
-  if (invert && node.version < 2) throw new UsageError('--invert needs version 2 of Sources. Upgrade the brick.')
   if (source.quote && node.config.pair === undefined)
     throw new UsageError('--quote needs the setting “pair” of Sources, to which it converts.')
   const name = `${source.name}, source “${entry.name}”`
@@ -102,7 +98,7 @@ export async function confirmEntry(
   // The entry keeps its limits, unless the user has just said how often it publishes, or it no longer has a time.
   const { maxAgeMs, ...kept } = source.proposesRange ? withoutRange(entry.guards) : entry.guards
   const keepsAge = maxAgeMs !== undefined && proposal.confirmed?.time && !choices.publishes
-  const proposed = canProposeRange(node) && !kept.range ? asProposed(proposal.guards) : proposal.guards
+  const proposed = kept.range ? proposal.guards : asProposed(proposal.guards)
   const guards = guardsOf({ ...proposal, guards: { ...proposed, ...kept, ...(keepsAge && { maxAgeMs }) } }, source)
   const counted = countedCurrencyOf({ url: request.url, confirmed: proposal.confirmed, quote }, node.config.pair)
   const departure = findDeparture(response, entry.confirmed, entry.format)

@@ -24,7 +24,7 @@ export const rangeOf = ({ range, proposedRange }: Guards): Guards['range'] => ra
 /** Marks the range of a proposal as untouched. */
 export const asProposed = ({ range, ...others }: Guards): Guards => ({ ...others, ...(range && { proposedRange: range }) })
 
-/** Returns guards for a place that knows only one kind of range, such as Sources 1. */
+/** Returns guards for a place that knows only one kind of range. */
 export const withPlainRange = ({ proposedRange, positive: _, ...others }: Guards): Guards =>
   proposedRange ? { ...others, range: others.range ?? proposedRange } : others
 

@@ -5,7 +5,6 @@ export const rangeTexts = {
   brick: (title: string, node: string) => `Range of ${title} (${node}):`,
   review: 'Review ranges',
   question: 'May a real move pass a range?',
-  oneProvider: 'It has one provider, so a Jump limit would hold a value outside the range until you release it.',
   explanation:
     'Select the ranges to loosen. Any move that independent sources agree on then passes, but a range above zero still refuses zero. A range that you keep also refuses a real crash, and consumers may go on using the old value.',
   keep: 'Keep the ranges',

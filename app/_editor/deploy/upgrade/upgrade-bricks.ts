@@ -2,7 +2,6 @@ import { preserveParameterBindings } from '@/app/_editor/edit/preserve-parameter
 import { catalogue, contentOf, listOverrulingRanges, loosenRange, type OverrulingRange } from '@/engine/analysis/consequences'
 import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
 import { placeLoosenedRange } from '@/engine/workflow/source'
-import { rangeTexts } from './texts'
 
 /**
  * Applies every brick upgrade that the compiler offers for a graph. None of them loosens a range: `ask` returns the bricks whose ranges the
@@ -15,16 +14,7 @@ export async function upgradeBricks(graph: Graph, ask: (ranges: OverrulingRange[
     diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? []),
   )
   const content = contentOf(upgraded)
-  const overruling = (content ? listOverrulingRanges(content) : []).filter(({ node }) => graph.nodes.some(({ id }) => id === node))
-  // A single provider’s range is only questioned in Sources 1, which does not record whether the owner typed it.
-  const single = graph.nodes
-    .filter(
-      ({ id, brick, version }) =>
-        brick === 'sources' && version === 1 && diagnostics.some((one) => one.node === id && one.choices && upgradeFixOf(one)),
-    )
-    .filter(({ id }) => !overruling.some(({ node }) => node === id) && loosen(upgraded, id))
-    .map(({ id }) => ({ node: id, title: 'Sources', message: rangeTexts.oneProvider }))
-  const ranges = [...overruling, ...single]
+  const ranges = (content ? listOverrulingRanges(content) : []).filter(({ node }) => graph.nodes.some(({ id }) => id === node))
   const chosen = ranges.length > 0 ? await ask(ranges) : []
   return chosen && preserveParameterBindings(graph, { graph: chosen.reduce((edited, id) => loosen(edited, id) ?? edited, upgraded) }).graph
 }

@@ -26,7 +26,6 @@ interface Props {
 export function AddressStep({ state, target, onAdd, onClose }: Props) {
   const { result, problem, busy, answers, answer } = state
   const [asksRate, setAsksRate] = useState(false)
-  if (target.isOldVersion) return <Notice tone="bad">{texts.oldVersion}</Notice>
   const showsRate = asksRate || answers.call !== undefined
   const mayHaveRate = result ? !target.earlier : problem?.code === 'address_unsupported'
   const rateForm = showsRate ? (

@@ -9,7 +9,6 @@ import {
   type AddressQuestion,
   addressGuardsSchema,
   type Candidate,
-  canProposeRange,
   describeExcess,
   describeOutlier,
   describeThinning,
@@ -26,8 +25,6 @@ export interface AddressTarget {
   settings: GraphNode['config']
   /** The entry that is confirmed again, and those of its settings that are invalid. */
   earlier?: { entry: ChainEntry; invalid: readonly string[] } | undefined
-  version?: number
-  isOldVersion?: boolean
   /** What its other market prices last gave. */
   peers?: Peers | undefined
 }
@@ -45,8 +42,6 @@ export function addressTargetOf(node: GraphNode | undefined, index?: number, pee
   return {
     settings: { ...node.config, sources: entries.filter((_, at) => at !== index) },
     earlier: entry && isChainEntry(entry) ? { entry, invalid } : undefined,
-    version: node.version,
-    isOldVersion: !canProposeRange(node),
     peers,
   }
 }

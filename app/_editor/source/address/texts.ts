@@ -14,7 +14,6 @@ export const addressTexts = {
   otherChain: 'If your chain is not in the list, add it on the',
   chainsPage: 'Chains page',
   otherChainRole: ', or ask an admin to. It then appears here.',
-  oldVersion: 'This version of Sources reads only URLs. Close this window, and upgrade the brick in its settings.',
   loading: 'Reading the chain…',
   failed: 'This address gave no source',
   candidates: 'Sources that were found',

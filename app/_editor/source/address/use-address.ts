@@ -32,10 +32,7 @@ export function useAddress(text: string, target: AddressTarget | undefined) {
   const [last, setLast] = useState<Probed>()
   const isWhole = ADDRESS.test(address)
   const isUnfinished = useIsTyping() && last?.contract !== contract
-  const body =
-    isActive && isWhole && !isUnfinished && chain && !target.isOldVersion
-      ? { ...answers, chain, address, settings: target.settings, version: target.version }
-      : undefined
+  const body = isActive && isWhole && !isUnfinished && chain ? { ...answers, chain, address, settings: target.settings } : undefined
   const request = body && JSON.stringify([body, attempt.count])
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: `request` stands for the body and its contract.

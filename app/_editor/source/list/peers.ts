@@ -11,7 +11,6 @@ import type { PriceEntry } from '@/bricks/kit/sources/price-entries'
 import { type Graph, type GraphNode, sampleKeyOf } from '@/engine/core'
 import {
   type ConfirmedSource,
-  canProposeRange,
   describeInverse,
   type Guards,
   givesNumber,
@@ -35,8 +34,6 @@ export interface Peers {
   unit: string | undefined
   /** The max age of the last of them, which suggests how often a further source publishes. */
   maxAgeMs?: number | undefined
-  /** Set if the brick’s version applies every range as a typed one. */
-  hasFixedRanges?: boolean
   /** Set if confirming may give the brick an absolute spread. A price needs none. */
   canSetSpread?: boolean
   /** The brick’s pair, and the quote currency of the source that is confirmed again. */
@@ -115,7 +112,6 @@ export function peersOf(graph: Graph, list: GraphNode, entry?: number, run?: Dry
     // With a pair, each source may have its own currency, which `countedCurrencyOf` checks.
     unit: config.pair ? undefined : others.map(unitOf).find(Boolean),
     maxAgeMs: others.map(({ guards }) => guards.maxAgeMs).findLast(Boolean),
-    hasFixedRanges: !canProposeRange(list),
     canSetSpread: !config.pair,
     pair: config.pair,
     quote: entry === undefined ? undefined : sourcesIn(config)[entry]?.quote,
@@ -147,9 +143,9 @@ export function findSpread(amount: string, guards: Guards, { quotes, spread, can
 }
 
 /** Returns 1 divided by an amount, if that is what the other sources give. Version 1 of Sources cannot invert. */
-export function findInverse(amount: string, { quotes, spread, hasFixedRanges }: Peers): string | undefined {
+export function findInverse(amount: string, { quotes, spread }: Peers): string | undefined {
   const others = quotes.map(({ name, amount: value }) => ({ name, value }))
-  return !hasFixedRanges && describeInverse({ name: '', value: amount }, others, spread) ? inverseOf(amount) : undefined
+  return describeInverse({ name: '', value: amount }, others, spread) ? inverseOf(amount) : undefined
 }
 
 /** A field with such a name can be close to the other sources without being the same quantity. */

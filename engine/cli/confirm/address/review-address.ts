@@ -36,25 +36,19 @@ export interface AddressSource extends Pick<AddressQuery, 'chain' | 'address'> {
 export interface ProbeContext {
   network: Network
   catalogue: Catalogue
-  /** The version of the Sources brick that the sources join. A new brick is of the newest one. */
-  version?: number | undefined
 }
 
 export const selectedIn = ({ candidates }: Pick<AddressResult, 'candidates'>): Candidate[] => candidates.filter((each) => each.isSelected)
 
 /** Probes an address for a Sources brick with these settings. @throws {Fault | UsageError} */
-export function probe(
-  { chain, address, choices }: AddressSource,
-  settings: GraphNode['config'],
-  { network, catalogue, version }: ProbeContext,
-) {
+export function probe({ chain, address, choices }: AddressSource, settings: GraphNode['config'], { network, catalogue }: ProbeContext) {
   const { pair, token, quote, call, argument, decimals } = choices
   const guards = readGuards(choices)
   return network({ catalogue }, ({ clock, httpOf }) => {
     const http = httpOf()
     const host = { http, chain: chainOverHttp(http) }
     const query = { chain, address, pair, token, quote, call, argument, decimals, ...guards }
-    return probeAddress(query, { host, nowMs: clock.nowMs(), settings, version })
+    return probeAddress(query, { host, nowMs: clock.nowMs(), settings })
   })
 }
 

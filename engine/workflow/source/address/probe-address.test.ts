@@ -39,7 +39,7 @@ const CONTRACTS = {
   },
 }
 
-function probe(address, query = {}, { contracts = {}, prices = {}, settings = {}, version = 3 } = {}) {
+function probe(address, query = {}, { contracts = {}, prices = {}, settings = {} } = {}) {
   const dollars = { eth: 2000, tkn: 2400, ...prices }
   const { http } = fakeHttp(({ url }) => {
     const [, symbol] = /bitstamp.*\/(\w+)usd\/$/.exec(url) ?? /coinbase.*\/(ETH)-USD\//.exec(url) ?? []
@@ -48,7 +48,7 @@ function probe(address, query = {}, { contracts = {}, prices = {}, settings = {}
     return last ? { body: JSON.stringify(ticker) } : { status: 404 }
   })
   const host = { http, chain: fakeChain({ ...CONTRACTS, ...contracts }, () => NOW_MS) }
-  return probeAddress({ chain, address, ...query }, { host, nowMs: NOW_MS, settings, version })
+  return probeAddress({ chain, address, ...query }, { host, nowMs: NOW_MS, settings })
 }
 
 const selectedOf = ({ candidates }) => candidates.filter(({ isSelected }) => isSelected).map(({ entry }) => entry)
@@ -292,9 +292,9 @@ it('names a main coin by its usual symbol', async () => {
   expect(name).toContain('TKN/WETH')
 })
 
-it('judges a list by the minimum of its brick’s version', async () => {
+it('judges a list by its brick’s minimum', async () => {
   const settings = { pair: 'TKN/USD', sources: ['kraken', 'gemini', 'coinbase', 'okx'].map((exchange) => marketEntry(exchange)) }
-  const notesOf = async (version) => (await probe(TKN, {}, { settings, version })).notes.join()
-  expect(await notesOf(2)).toContain('A run needs 4 of the 6 sources')
-  expect(await notesOf(3)).not.toContain('A run needs')
+  const notesOf = async (more) => (await probe(TKN, {}, { settings: { ...settings, ...more } })).notes.join()
+  expect(await notesOf({ minSources: 4 })).toContain('A run needs 4 of the 6 sources')
+  expect(await notesOf({})).not.toContain('A run needs')
 })

@@ -8,9 +8,9 @@ const RANGE = { min: '16', max: '400' }
 const HOLD = { percent: '', expectedMin: '16', expectedMax: '400', proposed: true }
 const proposed = (host: string, more = {}) => urlEntry(host, { guards: { proposedRange: RANGE }, ...more })
 const chainOf = (ids: string[]) => ids.slice(1).map((id, at) => `${ids[at]}.value > ${id}.value`)
-function feedOf(sources, { limit = undefined, agree = 'median@1', version = 2 } = {}) {
+function feedOf(sources, { limit = undefined, agree = 'median@1' } = {}) {
   const nodes = {
-    list: [`sources@${version}`, { sources }],
+    list: ['sources@3', { sources }],
     agree: [agree],
     ...(limit && { 'jump-limit': ['jump-limit@2', limit] }),
     feed: ['feed-write@1'],
@@ -84,11 +84,6 @@ it('passes the signal of a removed hold on to the write', () => {
 it('gives the hold the range of the entry that is confirmed again', () => {
   const again = proposed('www.a', { guards: { proposedRange: { min: '1', max: '25' } } })
   expect(holdOf(store(place([proposed('a'), proposed('www.a')]), again, 1))).toMatchObject({ expectedMin: '1', expectedMax: '25' })
-})
-
-it('gives version 1 a plain range and no hold', () => {
-  const graph = store(feedOf([], { version: 1 }), proposed('a'))
-  expect([holdOf(graph), guardsOf(graph)]).toEqual([undefined, [{ range: RANGE }]])
 })
 
 it.each([

@@ -5,7 +5,7 @@ import { sourceEntrySchema } from '../../../../bricks/kit/sources/schema'
 import type { Graph, GraphNode } from '../../graph/graph'
 import { valueAt, withValueAt } from '../../graph/settings-path'
 import type { ConfirmedSource } from '../draw-sources'
-import { type Guards, rangeOf, withPlainRange } from '../propose-guards'
+import { type Guards, rangeOf } from '../propose-guards'
 import { withPriceGuess } from '../recipe/market-price'
 import { sourcesIn, withSource } from '../sources-settings'
 import { inverseOf } from './far-values'
@@ -13,12 +13,9 @@ import { heldRangeOf, withHold, withoutHold } from './proposed-hold'
 
 type Settings = GraphNode['config']
 
-/** Whether a Sources brick tells a proposed range from a typed one. */
-export const canProposeRange = ({ version }: GraphNode): boolean => version > 1
-
 /** Returns the settings of a Sources brick as they were confirmed: a proposed range that went into a Jump limit is back in its entries. */
 export function confirmedSettings(graph: Graph, node: GraphNode): Settings {
-  const held = canProposeRange(node) && heldRangeOf(graph, node.id)
+  const held = heldRangeOf(graph, node.id)
   if (!held) return node.config
   return mapGuards(node.config, (guards, source) => {
     const proposedRange = convertRange(held, source)
@@ -37,9 +34,8 @@ export function convertRange(range: Guards['range'], { invert, quote }: Pick<Con
 
 /** Adds a source to a Sources brick, or replaces the one at `index`, guesses “Market price”, and places the proposed ranges. */
 export function storeSource(graph: Graph, node: GraphNode, source: ConfirmedSource & { name?: string }, index?: number): Graph {
-  const guards = canProposeRange(node) ? source.guards : withPlainRange(source.guards)
-  const settings = withSource(confirmedSettings(graph, node), { ...source, guards }, index)
-  return place(graph, node, node.version >= 3 ? withPriceGuess(settings) : settings, index)
+  const settings = withSource(confirmedSettings(graph, node), source, index)
+  return place(graph, node, withPriceGuess(settings), index)
 }
 
 /**
@@ -76,7 +72,6 @@ function place(graph: Graph, node: GraphNode, settings: Settings, preferred = 0)
     ...edited,
     nodes: edited.nodes.map((each) => (each.id === node.id ? { ...each, config } : each)),
   })
-  if (!canProposeRange(node)) return withSettings(graph, settings)
   const sources = sourcesIn(settings)
   const providers = providersOf(settings)
   // An invalid entry cannot take the range back, so its hold stays.
