@@ -20,7 +20,7 @@ const GUARDED_FEED = {
   name: 'Above 9000',
   nodes: [
     node('start', 'manual', 1, {}, 0, 0),
-    node('price', 'price-oracle', 5, { pair: 'ETH/USD', demo: true }, 0, 240),
+    node('price', 'price-oracle', 6, { pair: 'ETH/USD', demo: true }, 0, 240),
     node('agree', 'median', 1, {}, 280, 240),
     node('above', 'condition', 3, { operator: 'gt', right: '9000' }, 560, 0),
     node('moved', 'deviation', 3, {}, 560, 240),

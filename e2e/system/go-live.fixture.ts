@@ -64,7 +64,7 @@ export async function startWorld() {
     )
     const steps = [
       ['interval', 1, {}, 'run'],
-      ['sources', 2, { name: 'Gold in USD', sources }, 'run'],
+      ['sources', 3, { name: 'Gold in USD', sources }, 'run'],
       ['median', 1, {}, 'value'],
       ['deviation', 3, {}, 'value'],
       ['feed-write', 1, { description: 'Gold in USD' }, 'value'],

@@ -62,7 +62,7 @@ export function workflowOf(wires: readonly string[], others: readonly string[] =
     .map(([id]) => ({ id, input: `${id}.${VALUE_PORTS[id] ?? 'value'}` }))
     .filter(({ id, input }) => !WITHOUT_VALUE.includes(id) && !wires.some((wire) => wire.endsWith(`> ${input}`)))
     .map(({ input }) => `agree.value > ${input}`)
-  const source: Nodes = { start: ['manual@1'], price: ['price-oracle@5', { pair: 'ETH/USD', demo: true }], agree: ['median@1'] }
+  const source: Nodes = { start: ['manual@1'], price: ['price-oracle@6', { pair: 'ETH/USD', demo: true }], agree: ['median@1'] }
   const graph = graphOf({ ...source, ...Object.fromEntries(used) }, [
     'start.run > price.run',
     'price.price > agree.value',

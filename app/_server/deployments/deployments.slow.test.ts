@@ -305,9 +305,9 @@ describe('a deployment', () => {
       ...graph,
       nodes: [
         ...graph.nodes,
-        { id: 'moved', brick: 'deviation', version: 1, config: { percent: '5', heartbeatMs: 3_600_000 }, position },
+        { id: 'moved', brick: 'deviation', version: 3, config: { percent: '5', heartbeatMs: 3_600_000 }, position },
         ...others.flatMap((id) => [
-          { id: `for-${id}`, brick: 'deviation', version: 1, config: { percent: '0.01', heartbeatMs: 3_600_000 }, position },
+          { id: `for-${id}`, brick: 'deviation', version: 3, config: { percent: '0.01', heartbeatMs: 3_600_000 }, position },
           { id, brick: 'feed-write', version: 1, config: { decimals: 2, description: 'Other' }, position },
         ]),
       ],

@@ -38,7 +38,7 @@ export function feedsGraph(chain: string, source: string, pairs: readonly string
       brick('select', 'json-select', 5, { path: '$.price', as: 'decimal', unit: 'USD' }),
       brick('agree', 'median', 1, { optional: true }),
       brick('limit', 'jump-limit', 1, { percent: '10' }),
-      brick('deviation', 'deviation', 2, { percent: '0.5', heartbeatMs: 3_600_000 }),
+      brick('deviation', 'deviation', 3, { percent: '0.5', heartbeatMs: 3_600_000 }),
       brick('feed', 'feed-write', 1, { decimals: 8 }),
     ],
     wires: [

@@ -27,7 +27,6 @@ const stopAbove = { high: ['condition', { operator: 'gt', right: '101' }], stop:
 /** Each workflow, and whether the fast replay must accept it. */
 const WORKFLOWS: [string, Graph, boolean | undefined][] = [
   ['a plain feed', feedWorkflow(), true],
-  ['Deviation version 1', feedWorkflow({}, { gate: ['deviation@1'] }), true],
   ['a feed that rounds, and refuses small values', feedWorkflow({}, { feed: ['feed-write', { decimals: 0 }] }), true],
   ['one direction', feedWorkflow({ direction: 'down', quietStart: true }), true],
   ['a skipped first value', feedWorkflow({ quietStart: true }), true],

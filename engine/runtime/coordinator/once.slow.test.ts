@@ -19,7 +19,7 @@ const installation = await openInstallation({ allow: [source.host, hook.host] })
 await installation.engine.start()
 afterAll(() => Promise.all([coordinator.close(), installation.close(), source.close(), hook.close()]))
 
-const once = { id: 'once', brick: 'once', version: 1, config: {} }
+const once = { id: 'once', brick: 'once', version: 2, config: {} }
 const when = { '$.status': 'FINISHED' }
 const fetching: Nodes = { fetch: ['http-fetch', { url: source.origin }], write: ['feed-write', { decimals: 0 }] }
 

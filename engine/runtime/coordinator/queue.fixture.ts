@@ -19,7 +19,7 @@ export const LOGGING: Hex = '0x365f5f37365fa000'
 
 type Node = Omit<Graph['nodes'][number], 'position'>
 export const dedupe: Node = { id: 'dedupe', brick: 'dedupe', version: 2, config: {} }
-export const deviation: Node = { id: 'gate', brick: 'deviation', version: 2, config: { percent: '5' } }
+export const deviation: Node = { id: 'gate', brick: 'deviation', version: 3, config: { percent: '5' } }
 export const sum: Node = { id: 'sum', brick: 'counter', version: 1, config: { count: 'sum' } }
 export const pay: Node = { id: 'out', brick: 'contract-write', version: 4, config: { mode: 'function', signature: 'pay(uint256 value)' } }
 export const feedWrite: Node = { id: 'out', brick: 'feed-write', version: 1, config: { decimals: 0, description: 'Pushed' } }

@@ -8,7 +8,7 @@ import { observeAsMember } from './observe'
 import { readSettled } from './read-settled'
 import { RECEIVER, scheduledBundleOf, taskOf } from './task.fixture'
 
-const gate = { id: 'gate', brick: 'deviation', version: 2, guards: ['write'] }
+const gate = { id: 'gate', brick: 'deviation', version: 3, guards: ['write'] }
 const targets = { write: [RECEIVER, STRANGER].map((receiver) => ({ chain: CHAIN, receiver, feed: true })) }
 const settlements = [
   { node: 'other', feed: { decimals: 2 } },

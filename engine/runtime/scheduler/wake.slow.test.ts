@@ -138,7 +138,7 @@ describe('a price that is watched', () => {
 test('a deployment whose runs follow one another is woken again when the last run has ended', async () => {
   const graph = watching()
   const { nodes, wires, ...rest } = graph
-  const guard = { id: 'guard', brick: 'deviation', version: 1, config: {}, position: { x: 0, y: 0 } }
+  const guard = { id: 'guard', brick: 'deviation', version: 3, config: {}, position: { x: 0, y: 0 } }
   const guarded: Graph = {
     ...rest,
     nodes: [...nodes, guard],

@@ -215,7 +215,7 @@ export function feedGraph(
 /** {@link feedGraph} with a deviation brick before the write. */
 export function guardedGraph(origin: string, trigger?: Parameters<typeof feedGraph>[1]): Graph {
   const graph = feedGraph(origin, trigger)
-  const guard = { id: 'guard', brick: 'deviation', version: 1, config: { percent: '1', heartbeatMs: 3_600_000 }, position }
+  const guard = { id: 'guard', brick: 'deviation', version: 3, config: { percent: '1', heartbeatMs: 3_600_000 }, position }
   const wires = graph.wires.flatMap((wire) =>
     wire.to.node === 'write'
       ? [

@@ -18,7 +18,7 @@ const inRounds = (nodes, wires) =>
     { ...payListSettings(), rounds: 'form' },
   )
 const time = ['time@1', { mode: 'format', as: 'iso' }]
-const limit = ['rate-limit@1']
+const limit = ['rate-limit@2']
 const behind = (gate) => paying({ gate }, ['start.name > gate.value', 'gate.value > pay.onceId'])
 const gated = (nodes, wires) =>
   graphOf({ start: form, limit, ...nodes, pay: ['safe-calls@3', single] }, ['start.name > pay.onceId', 'start.run > limit.run', ...wires])

@@ -27,7 +27,7 @@ const NODES: Record<string, Node> = {
   hash: ['hash@1', { of: 'json' }],
   fixed: ['constant@1', { type: 'text', value: 'a' }],
   count: ['counter@1'],
-  dedupe: ['dedupe@1'],
+  dedupe: ['dedupe@2'],
   day: ['time@1', { mode: 'format', as: 'date' }],
   join: ['text-template@3', { template: '{{a}}-{{b}}', inputs: { a: 'text', b: 'text' } }],
   now: script('return String(Date.now())'),

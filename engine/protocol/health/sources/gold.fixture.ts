@@ -28,9 +28,9 @@ export function goldGraph(shape: (typeof SHAPES)[number], urls: readonly string[
   const custom = urls.map((url, n) => ({ name: `api${n}`, url, path: `$.p${n}` }))
   const started = [wire('start.run', 'gold.run')]
   const { nodes, wires } = {
-    sources: { nodes: [node('gold', 'sources', 1, { sources })], wires: started },
+    sources: { nodes: [node('gold', 'sources', 3, { sources })], wires: started },
     oracle: {
-      nodes: [node('gold', 'price-oracle', 3, { pair: 'XAU/USD', sources: [], custom, minSources: 2, retries: 0 })],
+      nodes: [node('gold', 'price-oracle', 6, { pair: 'XAU/USD', sources: [], custom, minSources: 2, retries: 0 })],
       wires: started,
     },
     fallback: { nodes: [...branches, node('gold', 'fallback', 1, { count: 3 })], wires: wiresTo('gold') },
@@ -46,7 +46,7 @@ export function goldGraph(shape: (typeof SHAPES)[number], urls: readonly string[
   return graphSchema.parse({
     format: 'phat.graph/1',
     name: 'Gold',
-    nodes: [node('start', 'manual', 1), ...nodes, node('agree', 'median', 1), node('gate', 'deviation', 2), node('write', 'feed-write', 1)],
+    nodes: [node('start', 'manual', 1), ...nodes, node('agree', 'median', 1), node('gate', 'deviation', 3), node('write', 'feed-write', 1)],
     wires: [
       ...wires,
       wire(shape === 'oracle' ? 'gold.price' : 'gold', 'agree'),

@@ -63,7 +63,7 @@ export function feedsGraph(feeds: readonly FeedPlan[], url: string | null): Grap
       return { value: add('once', 'once', 1, {}, { value, run })() }
     }
     const limited = guard === 'jump-limit' ? add('limit', 'jump-limit', 1, { percent: '50' }, { value })() : value
-    const gate = add(`gate-${field}`, 'deviation', 2, { percent: `${THRESHOLD_PERCENT}`, heartbeatMs: 3_600_000 }, { value: limited })
+    const gate = add(`gate-${field}`, 'deviation', 3, { percent: `${THRESHOLD_PERCENT}`, heartbeatMs: 3_600_000 }, { value: limited })
     return { value: gate(), run: gate('pass') }
   }
 
