@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { definitionSchema, GRAPH_FORMAT_2 } from '@/engine/core'
+import { definitionSchema } from '@/engine/core'
 import { graphInput, graphSchema, timeMs } from './ids'
 
 /** The newest version of a custom brick in the library. */
@@ -16,17 +16,6 @@ export const customBrickSchema = z.object({
 })
 export type CustomBrick = z.output<typeof customBrickSchema>
 
-/** Query of `GET custom-bricks`. Earlier clients fail on a list that has a file in a format they do not know, so the default stays as it is. */
-export const customBrickListQuery = z.object({
-  maxFormat: z
-    .string()
-    .regex(/^phat\.graph\/\d{1,4}$/, 'Use a format such as phat.graph/3.')
-    .default(GRAPH_FORMAT_2)
-    .meta({
-      description:
-        'The newest file format that the caller reads. Custom bricks with a table need phat.graph/3, and those with a named brick phat.graph/4.',
-    }),
-})
 /** `GET custom-bricks`. */
 export const customBrickListSchema = z.object({ bricks: z.array(customBrickSchema) })
 /** `POST custom-bricks`. */

@@ -150,7 +150,7 @@ export const failingSchema = z.object({
   lastRunId: hex32,
 })
 
-/** A deployed brick whose newest version would behave differently with the same settings. `message` is the editor’s warning. */
+/** A deployed brick of an earlier version, which today’s brick corrects or reads differently. `message` says what has changed. */
 const outdatedBrickSchema = z.object({
   node: z.string(),
   brick: z.string(),
@@ -214,6 +214,10 @@ export const deploymentSummarySchema = z.object({
   failing: failingSchema.nullable(),
   /** Empty for a closed deployment. */
   outdatedBricks: z.array(outdatedBrickSchema),
+  upgradedBundleId: z
+    .string()
+    .optional()
+    .meta({ description: 'The id of the bundle that the deployed workflow gives with today’s bricks. Absent if that is `bundleId`.' }),
   overrulingRanges: z
     .array(outdatedBrickSchema.pick({ node: true, title: true, customBrick: true, message: true }))
     .optional()

@@ -173,7 +173,7 @@ export const templateListSchema = z.object({ templates: z.array(templateSummaryS
 export type TemplateSummary = z.output<typeof templateSummarySchema>
 export const templateParams = z.object({ slug: z.string().regex(/^[a-z0-9-]{1,80}$/) })
 export const templateSchema = templateSummarySchema.extend({
-  graph: graphSchema.meta({ description: 'Always phat.graph/1: without parameters, and with custom bricks unpacked.', schemaOf: 'graph' }),
+  graph: graphSchema.meta({ description: 'Its graph, without the parameters.', schemaOf: 'graph' }),
   packedGraph: graphSchema
     .optional()
     .meta({ description: 'If the template has custom bricks: the graph as it was published, with its definitions and parameters.' }),

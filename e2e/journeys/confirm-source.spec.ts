@@ -11,14 +11,14 @@ const wire = (from: string, output: string, to: string, input: string) => ({
   to: { node: to, port: input },
 })
 
-/** A sum with an earlier version of JSON select. The receiver lists what was posted to it, so each message is a row. */
+/** A sum with a JSON select that is not confirmed. The receiver lists what was posted to it, so each message is a row. */
 const graphSumming = (url: string) => ({
   format: 'phat.graph/1',
   name: 'Reserves',
   nodes: [
     { id: 'trigger', brick: 'manual', version: 1, config: {} },
-    { id: 'fetch', brick: 'http-fetch', version: 4, config: { url } },
-    { id: 'read', brick: 'json-select', version: 4, config: { path: '$[*].body', take: 'all' } },
+    { id: 'fetch', brick: 'http-fetch', version: 7, config: { url } },
+    { id: 'read', brick: 'json-select', version: 7, config: { path: '$[*].body', take: 'all' } },
     { id: 'sum', brick: 'list', version: 1, config: { operation: 'sum' } },
     { id: 'agree', brick: 'identical', version: 1, config: {} },
     { id: 'feed', brick: 'feed-write', version: 1, config: {} },

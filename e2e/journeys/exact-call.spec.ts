@@ -110,25 +110,26 @@ const misreading = {
   meta: {},
 }
 
-test('phat deploy prints what a released version makes of the weights', async ({ baseURL }, info) => {
+test('phat deploy refuses a changed brick until phat upgrade has confirmed it', async ({ baseURL }, info) => {
   const file = info.outputPath('weights.json')
   await writeFile(file, JSON.stringify(misreading))
   const { address } = privateKeyToAccount(generatePrivateKey())
   const options = ['--url', String(baseURL), '--dry-run', '--owner', address, '--target', `write=eip155:${foundry.id}/${address}`]
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [PHAT, 'deploy', file, ...options])
-  expect(stdout).toContain(`Call of write: setWeights\n  weights: uint256[]\n    entered  ${WEIGHTS}\n    sent     [5, 3, 2]\n`)
-  expect(stderr).toContain('WARNING value_misread')
+  const phat = (...args: string[]) => promisify(execFile)(process.execPath, [PHAT, ...args])
+  await expect(phat('deploy', file, ...options)).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('error brick_changed') })
+  expect((await phat('upgrade', file)).stdout).toContain('Contract write (write), version 4 to 5:')
+  const { stdout } = await phat('deploy', file, ...options)
+  expect(stdout).toContain('Call of write: setWeights')
+  expect(stdout).not.toContain('[5, 3, 2]')
 })
 
-test('the sheet shows what a released version makes of the weights, and upgrades it in one click', async ({ page }) => {
+test('the editor shows no form for a changed brick, and upgrades it in one click', async ({ page }) => {
   const workflow = await callApi(page.request, 'workflows', { graph: misreading })
   await page.goto(`/w/${workflow.id}`)
+  await page.locator('.react-flow__node[data-id="write"]').click({ position: { x: 60, y: 16 } })
+  const notice = page.getByRole('paragraph').filter({ hasText: 'These settings were saved for version 4' })
+  await notice.locator('..').getByRole('button', { name: 'Upgrade Contract write' }).click()
+  await expect(notice).toBeHidden()
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  const sheet = page.getByRole('dialog')
-  await expect(weightsIn(sheet)).toHaveText([WEIGHTS, '[5, 3, 2]'])
-  const risks = sheet.getByRole('list', { name: 'Risks bad data' })
-  await expect(risks.getByRole('checkbox')).toBeVisible()
-  await risks.getByRole('button', { name: /^Upgrade Contract write/ }).click()
-  await expect(weightsIn(sheet)).toHaveText([WEIGHTS, WEIGHTS])
-  await expect(risks).toBeHidden()
+  await expect(weightsIn(page.getByRole('dialog'))).toHaveText([WEIGHTS, WEIGHTS])
 })

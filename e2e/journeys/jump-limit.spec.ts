@@ -9,8 +9,8 @@ import { test } from './test.fixture'
 function graphReading(url: string) {
   const graph = JSON.parse(readFileSync('bricks/jump-limit/example.json', 'utf8'))
   const [trigger, { position }, ...after] = graph.nodes
-  const fetching = { id: 'fetch', brick: 'http-fetch', version: 4, config: { url }, position: { x: 0, y: 300 } }
-  const reading = { id: 'read', brick: 'json-select', version: 4, config: { path: '$[-1].body', as: 'decimal' }, position }
+  const fetching = { id: 'fetch', brick: 'http-fetch', version: 7, config: { url }, position: { x: 0, y: 300 } }
+  const reading = { id: 'read', brick: 'json-select', version: 7, config: { path: '$[-1].body', as: 'decimal' }, position }
   const wires = [
     { from: { node: 'trigger', port: 'run' }, to: { node: 'fetch', port: 'run' } },
     { from: { node: 'fetch', port: 'body' }, to: { node: 'read', port: 'json' } },

@@ -129,7 +129,7 @@ test('orders whose calls expire stay open, until their owner has one signed agai
   const nodes = [
     { id: 'hook', brick: 'webhook', version: 2, config: hook },
     { id: 'dedupe', brick: 'dedupe', version: 2, config: {} },
-    { id: 'pay', brick: 'contract-write', version: 4, config: { mode: 'function', signature: 'rebalance(uint256 id)' } },
+    { id: 'pay', brick: 'contract-write', version: 5, config: { mode: 'function', signature: 'rebalance(uint256 id)' } },
   ].map((node, index) => ({ ...node, position: { x: 300 * index, y: 0 } }))
   const wires = [
     { from: { node: 'hook', port: 'id' }, to: { node: 'dedupe', port: 'value' } },

@@ -119,10 +119,9 @@ test('a request whose popup was closed can be cancelled, and approving it later 
   expect(deploys).toEqual([])
 })
 
-test('a deployment with an outdated brick says so, and its upgrade asks before it loosens a range', async ({ page, context }) => {
+test('a deployment with a range that overrules its sources says so, and asks before it loosens it', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Upgrader'] })
   const graph = JSON.parse(await templateText('eth-usd-demo'))
-  graph.nodes.find(({ brick }) => brick === 'deviation').version = 1
   graph.nodes.push({ id: 'bound', brick: 'bound', version: 1, config: { min: '100' }, position: { x: 0, y: 600 } })
   const agreed = graph.wires.find(({ from }) => from.node === 'agree')
   graph.wires.push({ from: { node: 'bound', port: 'value' }, to: agreed.to })
@@ -131,15 +130,14 @@ test('a deployment with an outdated brick says so, and its upgrade asks before i
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
   await sheet.getByRole('link', { name: 'Open the deployment' }).click()
-  const notice = page.getByRole('status').filter({ hasText: 'Outdated bricks' })
-  await expect(notice).toContainText('Deviation, version 1')
-  await notice.getByRole('button', { name: 'Upgrade bricks' }).click()
+  const notice = page.getByRole('status').filter({ hasText: 'A range can refuse a real move' })
+  await notice.getByRole('button', { name: 'Review ranges' }).click()
   await page.getByRole('checkbox', { name: 'A fall below 100 would stop the feed' }).check()
   await page.getByRole('button', { name: 'Loosen the selected' }).click()
   await expect(sheet.getByText('Values outside the range that is allowed today can be written.')).toBeVisible()
   await sheet.getByRole('button', { name: 'Sign the new version' }).click()
   await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByText('version 2', { exact: true })).toBeVisible()
-  await expect(page.getByText(/Outdated bricks|A range can refuse a real move/)).toBeHidden()
+  await expect(page.getByText('A range can refuse a real move')).toBeHidden()
 })
 
 test('a text that expired while it was read is renewed by the server’s clock, whatever the browser’s says', async ({ page, context }) => {

@@ -12,7 +12,7 @@ async function namesLike(page: Page, prefix: string): Promise<string[]> {
 
 test('a workflow is found, renamed and tagged in the list', async ({ page }) => {
   const name = `Tide ${randomUUID()}`
-  const graph = { format: 'phat.graph/1', name, nodes: [], wires: [], meta: { summary: 'Height of the sea', tags: [], targets: {} } }
+  const graph = { format: 'phat.graph/4', name, nodes: [], wires: [], meta: { summary: 'Height of the sea', tags: [], targets: {} } }
   await page.request.post('/api/v1/workflows', { data: { graph } })
   await searchWorkflows(page, `sea ${name.slice(5)}`)
   const cards = page.getByRole('list', { name: 'Workflows' }).getByRole('listitem')

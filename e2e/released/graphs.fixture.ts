@@ -1,5 +1,5 @@
 import { bricks } from '@/bricks'
-import { applyUpgrades, catalogueOf, compile, type Graph, parseGraph, upgradeFixOf } from '@/engine/core'
+import { catalogueOf, compile, type Graph, parseGraph, upgradeGraph } from '@/engine/core'
 import { readReleased } from './releases.fixture'
 
 export const catalogue = catalogueOf(bricks)
@@ -7,13 +7,7 @@ export const catalogue = catalogueOf(bricks)
 export const errorsOf = (graph: Graph) => compile(graph, catalogue).diagnostics.filter(({ severity }) => severity === 'error')
 
 /** Applies the fix of each `brick_changed` error, as the owner would. */
-export function confirmChanges(graph: Graph): Graph {
-  const changes = errorsOf(graph).filter(({ code }) => code === 'brick_changed')
-  return applyUpgrades(
-    graph,
-    changes.flatMap((change) => upgradeFixOf(change) ?? []),
-  )
-}
+export const confirmChanges = (graph: Graph): Graph => upgradeGraph(graph, catalogue)
 
 /** Opens and compiles the graphs of the release in `folder`, each after `prepare`, and describes their errors. */
 export function findGraphErrors(folder: string, prepare = (graph: Graph) => graph): string[] {

@@ -13,6 +13,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
   draft: { summary: 'Draft a workflow from a sentence or from another product’s job', load: () => import('./commands/draft') },
   confirm: { summary: 'Show what a run would read from a source, and confirm it', load: () => import('./commands/confirm') },
   compile: { summary: 'Compile a workflow file into a bundle and print its id', load: () => import('./commands/compile') },
+  upgrade: { summary: 'Give the bricks of a workflow file today’s versions', load: () => import('./commands/upgrade') },
   'dry-run': { summary: 'Run a workflow on a simulated committee, without writing to a chain', load: () => import('./commands/dry-run') },
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./commands/stress') },
   backtest: { summary: 'Compare deviation thresholds and heartbeats on past values', load: () => import('./commands/backtest') },
@@ -59,7 +60,7 @@ export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ c
 /** The sections of the help, with the most common commands first. */
 export const GROUPS: Record<string, string[]> = {
   'Get started': ['init', 'start'],
-  'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'confirm', 'brick', 'eval', 'mcp'],
+  'For workflow authors': ['dry-run', 'compile', 'upgrade', 'stress', 'backtest', 'draft', 'confirm', 'brick', 'eval', 'mcp'],
   'For deployment owners': ['deploy', 'deployments', 'approve', 'runs', 'secrets', 'recover'],
   'For auditors and researchers': ['inspect', 'verify', 'offences', 'network'],
   'For node operators': ['node'],

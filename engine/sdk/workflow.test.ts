@@ -12,7 +12,7 @@ function start() {
 test('a workflow is a graph file in the oldest format, with the versions and settings that the program states', () => {
   const graph = JSON.parse(JSON.stringify(start().flow))
   expect(parseGraph(graph)).toEqual({ ok: true, graph })
-  expect(graph.format).toBe('phat.graph/1')
+  expect(graph.format).toBe('phat.graph/4')
   expect(graph.nodes[1]).toEqual({
     id: 'oracle',
     brick: 'price-oracle',
@@ -51,7 +51,7 @@ test('a parameter takes its setting’s value as its default, or writes its own'
   flow.addParameter('pair', { label: 'Pair', type: 'text', settings: [{ node: 'oracle', path: ['pair'] }] })
   flow.addParameter('retries', { label: 'Retries', type: 'number', default: 2, settings: [{ node: 'oracle', path: ['retries'] }] })
   const { format, nodes, meta } = flow.toJSON()
-  expect([format, meta.parameters[0].default, nodes[1].config]).toEqual(['phat.graph/2', 'BTC/USD', { pair: 'BTC/USD', retries: 2 }])
+  expect([format, meta.parameters[0].default, nodes[1].config]).toEqual(['phat.graph/4', 'BTC/USD', { pair: 'BTC/USD', retries: 2 }])
 })
 
 test('instances share a definition, and another content under the same id gets its own', () => {

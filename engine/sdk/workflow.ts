@@ -1,6 +1,6 @@
 import { adoptDefinitions } from '../workflow/graph/custom/adopt'
 import { allNodeIds, expandGraph } from '../workflow/graph/custom/expand'
-import { emptyGraph, type GraphNode, graphNodeSchema, type Wire, withOldestFormat } from '../workflow/graph/graph'
+import { emptyGraph, type GraphNode, graphNodeSchema, type Wire } from '../workflow/graph/graph'
 import { INPUT_VALUES } from '../workflow/graph/input-values'
 import { withParameters } from '../workflow/graph/parameters/apply-parameters'
 import { explainMisfit, readBinding, sameJson } from '../workflow/graph/parameters/write-parameters'
@@ -134,7 +134,7 @@ export function workflow(name: string, { summary = '', tags = [] }: { summary?: 
       parameters.push(parameter)
     },
 
-    toJSON: () => copyJson(withParameters(withOldestFormat(graph), parameters)),
+    toJSON: () => copyJson(withParameters(graph, parameters)),
   }
 }
 

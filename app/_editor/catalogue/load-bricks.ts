@@ -30,9 +30,8 @@ const withCompiler = async <T>(loading: Promise<T>): Promise<T> => (await Promis
 /** Returns the ids of the bricks, in the current graph or in `extraIds`, whose definitions have not loaded yet. */
 const unloadedBrickIds = ({ history, catalogue, bricks }: EditorState, extraIds: readonly string[] = []): Set<string> =>
   new Set([
-    ...bricksNeeded(history.present).flatMap(({ brick, version }) => {
-      // Earlier versions of a brick load together with the newest one.
-      const found = findBrick(catalogue, brick, version) ?? newestBrick(catalogue, brick)
+    ...bricksNeeded(history.present).flatMap(({ brick }) => {
+      const found = newestBrick(catalogue, brick)
       return found && isPlaceholderBrick(found) ? [brick] : []
     }),
     ...bricks.flatMap((brick) => (extraIds.includes(brick.id) && isPlaceholderBrick(brick) ? [brick.id] : [])),

@@ -50,7 +50,7 @@ export function FormSheet(props: FormSheetProps) {
   const { graph, name, revision, lastDryRun, chains, purpose, goLive, focus, onBacktest } = props
   const { upgrade } = purpose
   const state = useSheetState(props)
-  const { deploying, context, content, edits, refiltered, diagnostics, stress, rehearsal, consequences } = state
+  const { deploying, context, content, edits, refiltered, stress, rehearsal, consequences } = state
   const { isReplacing, keepsTerms, isThrowaway, isSafeStale } = state
   const { form, change, quote, quoteProblem, compiled, settlements, stage, generation, isQuoted } = deploying
   // The field stays after the deployment has renamed the workflow.
@@ -151,7 +151,6 @@ export function FormSheet(props: FormSheetProps) {
         graph={graph}
         name={name}
         frame={frame}
-        diagnostics={diagnostics}
         consequences={consequences}
         lastDryRun={lastDryRun}
         stress={stress.test}

@@ -9,16 +9,23 @@ import { freePosition, placeBeside } from './layout/place-next'
 import { addNode, connect, type Edit, removeNodes, removeWires, type SplicePorts, samePort, spliceNode } from './nodes'
 import { preserveParameterBindings } from './preserve-parameter-bindings'
 import { shareAgreement } from './share-agreement'
+import { isOutdatedNode, upgradeBrick } from './upgrade-brick'
+
+const SETTING_FIXES: Fix['kind'][] = ['set-config', 'set-settings', 'rename-setting', 'remove-setting']
 
 /** Carries out a diagnostic’s fix; undefined when it no longer fits the graph. */
 export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue, views: GraphContext['views'] = {}): Edit | undefined {
+  // Such a fix names today’s settings, which a brick has only after its upgrade.
+  if ('node' in fix && SETTING_FIXES.includes(fix.kind) && isOutdatedNode(graph, fix.node, catalogue)) return undefined
   switch (fix.kind) {
     case 'remove-node':
       return removeNodes(graph, new Set([fix.node]))
     case 'enable-node':
       return { ...setDisabled(graph, new Set([fix.node]), false), selection: [fix.node] }
     case 'upgrade-node':
-      return preserveParameterBindings(graph, upgradeNode(graph, fix.node, fix.version, fix.config))
+      return isOutdatedNode(graph, fix.node, catalogue)
+        ? upgradeBrick(graph, fix.node, catalogue)
+        : preserveParameterBindings(graph, upgradeNode(graph, fix.node, fix.version, fix.config))
     case 'rename-setting': {
       const path = pathIn(graph.nodes.find(({ id }) => id === fix.node)?.config, fix.path)
       return preserveParameterBindings(

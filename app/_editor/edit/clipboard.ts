@@ -1,15 +1,6 @@
 import { type Point, snap } from '@/app/_graph/geometry'
 import { withInnerIds } from '@/app/_graph/instances'
-import {
-  adoptDefinitions,
-  definitionsUsed,
-  emptyGraph,
-  type Graph,
-  type ParsedGraph,
-  parseGraphText,
-  withOldestFormat,
-  withReusables,
-} from '@/engine/core'
+import { adoptDefinitions, definitionsUsed, emptyGraph, type Graph, type ParsedGraph, parseGraphText, withReusables } from '@/engine/core'
 import { withSample } from '../source/samples'
 import { mergeParameters, parametersOf } from './copy-parameters'
 import { type Edit, freeId } from './nodes'
@@ -71,12 +62,12 @@ export function pasteGraph(into: Graph, pasted: Graph, at?: Point): Edit {
     const members = group.nodes.flatMap((id) => names.get(id) ?? [])
     return members.length > 0 ? [{ ...group, id: reserveId(groupIds, group.id, 'group'), nodes: members }] : []
   })
-  let withPasted = withOldestFormat({
+  let withPasted: Graph = {
     ...graph,
     nodes: [...graph.nodes, ...nodes],
     wires: [...graph.wires, ...wires],
     meta: { ...graph.meta, targets: { ...graph.meta.targets, ...targets } },
-  })
+  }
   for (const [key, sample] of Object.entries(pasted.meta.samples ?? {})) withPasted = withSample(withPasted, names.get(key) ?? key, sample)
   return {
     graph:

@@ -226,16 +226,10 @@ describe('one-click fixes', () => {
     expect(mended?.graph.wires).toEqual(feed().wires)
   })
 
-  it('take the newer version that a fault names, and keep the settings', () => {
-    const node = { id: 'fetch', brick: 'http-fetch', version: 4, config: { url: 'https://example.com/' }, position: { x: 0, y: 0 } }
-    const fix = { kind: 'set-settings', title: '', node: 'fetch', settings: {}, version: 5 } as const
-    expect(applyFix({ ...emptyGraph(), nodes: [node] }, fix, catalogue)?.graph.nodes).toEqual([{ ...node, version: 5 }])
-  })
-
   it('keep what was typed into the inputs of a brick that takes a newer version', () => {
     const graph = setInputValue(addNode(emptyGraph(), { id: 'formula', version: 1 }, { x: 0, y: 0 }).graph, 'formula', 'value', '3').graph
-    const fix = compile(graph, catalogue).diagnostics.find(({ code }) => code === 'newer_version')?.fix
-    expect(fix && applyFix(graph, fix, catalogue)?.graph.nodes[0]).toMatchObject({ version: 3, config: { $inputs: { value: '3' } } })
+    const fix = { kind: 'upgrade-node', title: '', node: 'formula', version: 3, config: {} } as const
+    expect(applyFix(graph, fix, catalogue)?.graph.nodes[0]).toMatchObject({ version: 3, config: { $inputs: { value: '3' } } })
   })
 
   it('give a setting its right name and keep its value', () => {

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest'
 import { emptyGraph } from '@/engine/core'
-import { reconcile } from '../state/reconcile'
 import { diffGraphs } from '../versions/diff/diff-graphs'
 import { summarizeDiff } from '../versions/diff/summarize-diff'
 import { mergeGraphs } from '../versions/merge/merge-graphs'
 import { copyNodes, pasteGraph } from './clipboard'
 import { nameBrick } from './name-brick'
-import { addNode, moveNodes, removeNodes } from './nodes'
+import { addNode, moveNodes } from './nodes'
 
 const plain = addNode(emptyGraph(), { id: 'median', version: 1 }, { x: 0, y: 0 }).graph
 const named = nameBrick(plain, 'median', ' Rainfall ').graph
@@ -15,7 +14,6 @@ const only = new Set(['median'])
 it('restores the file’s bytes when the last name is removed', () => {
   expect([named.format, named.nodes[0]?.name]).toEqual(['phat.graph/4', 'Rainfall'])
   expect(JSON.stringify(nameBrick(named, 'median', '').graph)).toBe(JSON.stringify(plain))
-  expect(reconcile(named, removeNodes(named, only).graph)?.format).toBe('phat.graph/1')
 })
 
 it('pastes a name with its brick', () => {

@@ -1,4 +1,4 @@
-import { type Graph, toBrickName, withOldestFormat } from '@/engine/core'
+import { type Graph, toBrickName } from '@/engine/core'
 import type { Edit } from './nodes'
 
 /** Sets the name of a brick. Blank text removes the name, so that the brick has its title again. */
@@ -8,5 +8,5 @@ export function nameBrick(graph: Graph, id: string, text: string): Edit {
   if (!named || named.name === name) return { graph }
   const { name: _previous, ...unnamed } = named
   const renamed = name === undefined ? unnamed : { ...unnamed, name }
-  return { graph: withOldestFormat({ ...graph, nodes: graph.nodes.map((node) => (node === named ? renamed : node)) }) }
+  return { graph: { ...graph, nodes: graph.nodes.map((node) => (node === named ? renamed : node)) } }
 }

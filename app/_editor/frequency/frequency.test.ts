@@ -143,7 +143,7 @@ test('a call that the user adds is asked before a deployment, also after a reloa
   expect(askBeforeDeploy(store.getState())).toBe(true)
   store.getState().commit({ graph: setFrequency(store.getState().history.present, catalogue, id, 'every_run') })
   const { present } = store.getState().history
-  expect([askBeforeDeploy(store.getState()), present.format, present]).toEqual([false, 'phat.graph/1', withoutPins(graph)])
+  expect([askBeforeDeploy(store.getState()), present.format, present]).toEqual([false, 'phat.graph/4', withoutPins(graph)])
   expect(makeBundle(compile(present, catalogue).compiled).id).toBe(makeBundle(compile(graph, catalogue).compiled).id)
   store.getState().undo()
   expect(askBeforeDeploy(store.getState())).toBe(true)

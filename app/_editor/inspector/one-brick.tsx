@@ -7,7 +7,7 @@ import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { lacksRequiredSetting } from '@/bricks/kit'
-import { findBrick, findDefinition, type GraphNode, INPUT_VALUES } from '@/engine/core'
+import { findBrick, findDefinition, type GraphNode, INPUT_VALUES, isOutdated } from '@/engine/core'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { uiTexts } from '../../_ui/texts'
 import { useBrickLayouts } from '../canvas/nodes/brick-layouts-context'
@@ -33,13 +33,12 @@ import { useTyping } from './use-typing'
 const BrickCalls = lazyComponent(() => import('./brick-calls').then((module) => module.BrickCalls), { rare: true })
 const FrequencyQuestion = lazyComponent(() => import('../frequency/frequency-question').then((module) => module.FrequencyQuestion))
 const WiredInputs = lazyComponent(() => import('./wired-inputs').then((module) => module.WiredInputs))
+const OutdatedBrick = lazyComponent(() => import('./outdated-brick').then((module) => module.OutdatedBrick), { rare: true })
 const InstancePanel = lazyComponent(() => import('./instance/instance-panel').then((module) => module.InstancePanel), { rare: true })
 
 /** The settings, problems and data of one brick, once its definition has loaded. */
 export function OneBrick({ node }: { node: GraphNode }) {
-  const isLoading = useEditor(({ bricks }) =>
-    bricks.some((one) => one.id === node.brick && one.version === node.version && isPlaceholderBrick(one)),
-  )
+  const isLoading = useEditor(({ bricks }) => bricks.some((one) => one.id === node.brick && isPlaceholderBrick(one)))
   return isLoading ? <BrickLoading /> : <BrickDetails node={node} />
 }
 
@@ -72,6 +71,7 @@ function BrickDetails({ node }: { node: GraphNode }) {
   const hasField = (one: Problem) => fields.has(one.path?.split('.')[0] ?? '') || typedInputOf(one, node, { wires }) !== undefined
   const { runsOn } = editorTexts.inspector
   const runsOnText = zone && (zone === 'worker' ? runsOn.worker(n) : brick?.kind === 'effect' ? runsOn.told : runsOn[zone])
+  const isOld = isOutdated(node, catalogue)
   const title = brick?.title ?? node.brick
   const kind = node.name === undefined ? brick && kindName(brick.kind) : title
   const about = definition ? instanceTexts.about(definition.version) : [kind, runsOnText].filter(Boolean).join(' · ')
@@ -114,12 +114,18 @@ function BrickDetails({ node }: { node: GraphNode }) {
         )}
       </header>
       <RunFailure node={node.id} />
-      {!isCall && question}
-      {brick && definition ? (
+      {!isCall && !isOld && question}
+      {isOld && (
+        <fieldset role="none" disabled={readOnly} className="min-w-0 px-4 pb-4">
+          <OutdatedBrick node={node} />
+        </fieldset>
+      )}
+      {brick && definition && (
         <div data-brick-form={node.id} {...typingHandlers}>
           <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
         </div>
-      ) : (
+      )}
+      {!isOld && !(brick && definition) && (
         <fieldset role="none" disabled={readOnly} data-brick-form={node.id} className="min-w-0 px-4 pb-4" {...typingHandlers}>
           {brick?.flow?.condition && <WiredInputs node={node.id} />}
           {brick ? (

@@ -89,7 +89,7 @@ describe('a shared parameter', () => {
   })
   it('leaves a detached setting its value, and the graph its first format once no setting is left', () => {
     const detached = detachWithin(detachWithin(shared, b), a)
-    expect(detached.format).toBe('phat.graph/1')
+    expect(detached.meta.parameters).toBeUndefined()
     expect(configOf(detached, 'b')).toEqual({ timeoutMs: 8000 })
   })
   it('empties its settings when its default is removed', () => {

@@ -91,6 +91,7 @@ function withoutIgnoredInputs(node: GraphNode, view: NodeView | undefined, catal
   return { ...view, inputs: Object.fromEntries(inputs) }
 }
 
+export { migrateGraph } from '@/engine/core'
 export * as presets from '../catalogue/presets'
 export { plumb } from '../edit/plumbing/plumb'
 export { keepGuardsLast } from '../frequency/set-frequency'

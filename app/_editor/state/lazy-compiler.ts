@@ -1,7 +1,7 @@
 import type { Diagnostic } from '@/engine/core'
 import { loadCode } from '../../_ui/load-code'
 import { problemTexts } from '../texts/problems'
-import type { Compiled, compileGraph, keepGuardsLast, plumb, presets, withoutTestedRanges } from './compiled'
+import type { Compiled, compileGraph, keepGuardsLast, migrateGraph, plumb, presets, withoutTestedRanges } from './compiled'
 
 let loaded: typeof import('./compiled') | undefined
 
@@ -19,6 +19,9 @@ export const loadedRangeRule = (): typeof withoutTestedRanges | undefined => loa
 
 /** Returns the rule that keeps Only once behind a call’s conditions, if it has loaded. */
 export const loadedGuardRule = (): typeof keepGuardsLast | undefined => loaded?.keepGuardsLast
+
+/** Returns the migration of earlier brick versions, which loads with the compiler. */
+export const loadedMigration = (): typeof migrateGraph | undefined => loaded?.migrateGraph
 
 export async function loadCompiler(): Promise<void> {
   loaded ??= await loadCode(() => import('./compiled'))

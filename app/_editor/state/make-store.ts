@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import { setCustomBricks, withCustomBricks } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
-import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, newestBrick, outermostId } from '@/engine/core'
+import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, type GraphNode, newestBrick, outermostId } from '@/engine/core'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
 import { noticeWeakenedWrites, withdrawOutdatedNotice } from '../conditions/weakening-notice'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
@@ -12,7 +12,7 @@ import { compilesIdentically } from './compiles-identically'
 import { initialDryRunState } from './dry-run'
 import type { EditorState, EditorStore } from './editor-state'
 import { endUndoStep, type History, record, redo, startHistory, undo } from './history'
-import { EMPTY_COMPILED, loadedCompiler, loadedPlumbing, loadedRangeRule } from './lazy-compiler'
+import { EMPTY_COMPILED, loadedCompiler, type loadedMigration, loadedPlumbing, loadedRangeRule } from './lazy-compiler'
 import { makePlumber } from './plumber'
 import { reconcile } from './reconcile'
 import { wireKey } from './wire-key'
@@ -28,21 +28,39 @@ export interface StoreOptions {
   compiler?: typeof loadedCompiler
   /** Returns the function that completes edits with a trigger and agreements. Without one, edits stay as they are. */
   plumbing?: typeof loadedPlumbing
+  /** Returns the function that migrates earlier brick versions, or undefined while it loads. */
+  migration?: typeof loadedMigration
 }
 
 /** Makes an editor’s state around a graph, without importing the compiler. Unless the graph is empty, the compiler must have loaded. */
 export function makeStore(
   bricks: readonly Brick[],
-  graph: Graph,
-  { now = Date.now, readOnly = false, compiler = loadedCompiler, plumbing = loadedPlumbing }: StoreOptions = {},
+  stored: Graph,
+  {
+    now = Date.now,
+    readOnly = false,
+    compiler = loadedCompiler,
+    plumbing = loadedPlumbing,
+    migration = loadedMigration,
+  }: StoreOptions = {},
 ): EditorStore {
   const catalogue = new Map(catalogueOf(bricks))
-  setCustomBricks(catalogue, graph)
+  setCustomBricks(catalogue, stored)
   const areBricksLoaded = (next: Graph) =>
-    bricksNeeded(next).every(({ brick, version }) => {
-      const found = findBrick(catalogue, brick, version) ?? newestBrick(catalogue, brick)
+    bricksNeeded(next).every(({ brick }) => {
+      const found = newestBrick(catalogue, brick)
       return !found || !isPlaceholderBrick(found)
     })
+  /**
+   * Migrates the bricks that arrive with an earlier version, as from a file, a link or a custom brick. One that has kept its version waits for
+   * the user, because a half-made edit of its wires could hide its change.
+   */
+  function migrateNew(next: Graph, before?: Graph): Graph {
+    const isNew = ({ id, version }: GraphNode) => !before?.nodes.some((node) => node.id === id && node.version === version)
+    const isReady = next.nodes !== before?.nodes && areBricksLoaded(next)
+    return (isReady && migration()?.(next, catalogue, isNew)) || next
+  }
+  const graph = migrateNew(stored)
   let isCompileDeferred = false
   let timer: ReturnType<typeof setTimeout> | undefined
   return createStore<EditorState>((set, get, store) => {
@@ -124,7 +142,7 @@ export function makeStore(
         const { history } = get()
         const { graph: edited, selection } = followFrequencies(get(), typeof edit === 'function' ? edit(history.present) : edit)
         const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
-        if (next) show(record(history, next, now(), merge), selection)
+        if (next) show(record(history, migrateNew(next, history.present), now(), merge), selection)
         followAddedBricks(history.present)
         plumber.noteEdit(history.present, merge)
         noticeWeakenedWrites(store, history.present)

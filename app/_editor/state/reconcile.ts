@@ -1,13 +1,13 @@
 import { toast } from '@/app/_ui/overlays/toast'
 import { Fault } from '@/bricks/kit'
-import { type Graph, graphSchema, pruneDefinitions, syncParameters, withOldestFormat } from '@/engine/core'
+import { type Graph, graphSchema, pruneDefinitions, syncParameters } from '@/engine/core'
 import { pruneSamples } from '../source/samples'
 
-/** Brings a graph’s parameters, definitions and format up to date after an edit. Returns undefined, and tells the user, if the edit is refused. */
+/** Brings a graph’s parameters and definitions up to date after an edit. Returns undefined, and tells the user, if the edit is refused. */
 export function reconcile(before: Graph, after: Graph): Graph | undefined {
   if (after === before) return after
   try {
-    const synced = withOldestFormat(pruneSamples(pruneDefinitions(syncParameters(before, after))))
+    const synced = pruneSamples(pruneDefinitions(syncParameters(before, after)))
     checkLimits(before, synced)
     reportDetached(after, synced)
     return synced

@@ -1,6 +1,6 @@
 import type { Brick } from '@/bricks/kit'
 import { emptyGraph, type Graph } from '@/engine/core'
-import { compileGraph, plumb } from './compiled'
+import { compileGraph, migrateGraph, plumb } from './compiled'
 import type { EditorStore } from './editor-state'
 import { makeStore, type StoreOptions } from './make-store'
 
@@ -10,4 +10,4 @@ export { wireKey } from './wire-key'
 
 /** Makes an editor’s state around a graph. This imports the compiler, so code in the editor’s first load uses {@link makeStore}. */
 export const createEditorStore = (bricks: readonly Brick[], graph: Graph = emptyGraph(), options: StoreOptions = {}): EditorStore =>
-  makeStore(bricks, graph, { compiler: () => compileGraph, plumbing: () => plumb, ...options })
+  makeStore(bricks, graph, { compiler: () => compileGraph, plumbing: () => plumb, migration: () => migrateGraph, ...options })

@@ -67,7 +67,7 @@ function Group({ guard, findings, onGuard }: FindingGroup & { onGuard: (guard: G
         </div>
         {guard && (
           <Button size="sm" className="shrink-0" onClick={() => onGuard(guard)}>
-            {guard.kind === 'upgrade' ? texts.upgrade : texts.apply}
+            {texts.apply}
           </Button>
         )}
       </header>

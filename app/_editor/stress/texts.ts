@@ -13,7 +13,6 @@ export const stressTexts = {
   showAll: (count: number) => `Show all ${count}`,
   noGuard: 'No guard found',
   apply: 'Add guard',
-  upgrade: 'Upgrade',
   applied: (title: string) => `Applied: ${title}.`,
   enterUrl: 'Enter the URL of the second source.',
   undo: 'Undo',

@@ -55,6 +55,10 @@ export const inspectorTexts = {
     },
     noSettings: 'This brick has no settings.',
     unknown: 'This brick is not available in this installation. It is saved unchanged, and you can move, copy or delete it.',
+    outdated: {
+      lead: (version: number) => `These settings were saved for version ${version} of the brick. Upgrade it to edit them.`,
+      upgrade: (title: string) => `Upgrade ${title}`,
+    },
     runsOn: {
       worker: (n: number) => `each of ${n} workers`,
       agreed: 'after agreement',

@@ -19,7 +19,7 @@ export const importDialogTexts = {
   title: 'Import a workflow',
   text: 'Paste a share link, a template’s link or the JSON of a workflow or a custom brick, or choose a file. It opens as a copy, and your workflow is unchanged unless you replace it. Chainlink, Switchboard, n8n and Node-RED jobs are converted.',
   paste: 'Workflow JSON or link',
-  placeholder: 'https://…/s#v1.…  or  {"format":"phat.graph/1",…}',
+  placeholder: 'https://…/s#v4.…  or  {"format":"phat.graph/4",…}',
   file: 'Choose a file',
   replace: 'Replace this workflow',
   previewBrick: 'Preview this brick',

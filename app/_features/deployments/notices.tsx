@@ -14,6 +14,7 @@ const QueueNotice = lazyComponent(async () => (await import('./notices/queue-not
 const IdleNotices = lazyComponent(async () => (await import('./notices/idle-notices')).IdleNotices, rare)
 const AbandonedNotice = lazyComponent(async () => (await import('./notices/abandoned-notice')).AbandonedNotice, rare)
 const OutdatedNotice = lazyComponent(async () => (await import('./notices/outdated-notice')).OutdatedNotice, rare)
+const RangeNotice = lazyComponent(async () => (await import('./notices/outdated-notice')).RangeNotice, rare)
 const HandoverNotice = lazyComponent(async () => (await import('./notices/handover-notice')).HandoverNotice, rare)
 const ProposalNotices = lazyComponent(async () => (await import('./notices/proposal-notices')).ProposalNotices, rare)
 
@@ -45,9 +46,8 @@ export function Notices({ deployment, chains = [] }: { deployment: Deployment; c
       {deployment.feedWarnings?.map(({ code, message, remedy }) => (
         <Notice key={code} headline={texts.wrongPriceLead} text={`${message} ${remedy}`} />
       ))}
-      {(deployment.outdatedBricks.length > 0 || deployment.overrulingRanges) && (
-        <OutdatedNotice deployment={deployment} workflowId={editableWorkflowId} />
-      )}
+      {deployment.outdatedBricks.length > 0 && !hasFinding('bricks_held', 'bricks_changed') && <OutdatedNotice deployment={deployment} />}
+      {deployment.overrulingRanges && <RangeNotice deployment={deployment} workflowId={editableWorkflowId} />}
       {workflow?.ahead && status !== 'closed' && (
         <Notice
           headline={texts.aheadLead}

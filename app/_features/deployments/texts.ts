@@ -41,9 +41,7 @@ export const deploymentTexts = {
     mendFailed: 'The fix was not applied',
     unsentLead: 'The alert could not be sent.',
     outdatedLead: 'Outdated bricks.',
-    outdated: 'The deployment keeps these versions until its owner signs an upgrade, which changes no address.',
-    outdatedWithoutWorkflow:
-      'To upgrade them, download the workflow file in the Settings tab, open it in the editor, apply the fixes and deploy it.',
+    outdated: 'These bricks have changed since the owner signed. An upgrade confirms that, and changes no address.',
     outdatedBrick: (title: string, version: number, node: string) => `${title}, version ${version} (${node}):`,
     alsoIn: (copies: number) => (copies > 1 ? ` This applies to ${copies} copies.` : ''),
     upgrade: 'Upgrade bricks',

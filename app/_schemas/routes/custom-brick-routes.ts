@@ -7,7 +7,6 @@ export const customBrickRoutes = {
   listCustomBricks: defineRoute('GET', 'custom-bricks', {
     tag: 'Workflows',
     summary: 'Lists the newest version of each custom brick: the team’s by name, then the shipped ones.',
-    query: bricks.customBrickListQuery,
     reply: bricks.customBrickListSchema,
     access: allow.viewers,
   }),

@@ -60,7 +60,7 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Lists deployments with their health, newest first unless `sort` is given.',
     description:
-      '`search` matches a name, id or owner. `failing=true` lists those whose last five or more runs failed with the same code, and each one’s `failing` has the reason. `outdatedBricks` holds the warnings about old brick versions.',
+      '`search` matches a name, id or owner. `failing=true` lists those whose last five or more runs failed with the same code, and each one’s `failing` has the reason. `outdatedBricks` lists the bricks that have changed since the owner signed.',
     query: deployments.deploymentListQuery,
     reply: deployments.deploymentListSchema,
     access: allow.viewers,

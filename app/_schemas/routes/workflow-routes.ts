@@ -112,8 +112,7 @@ export const workflowRoutes = {
   getTemplate: defineRoute('GET', 'templates/{slug}', {
     tag: 'Workflows',
     summary: 'Returns a template’s graph.',
-    description:
-      'Prefer `packedGraph` if it is present: `parameters` is empty if they cannot fill the unpacked `graph` exactly, as when one URL is inserted into another.',
+    description: '`parameters` fill the settings of `graph`. For a template with custom bricks, `packedGraph` has both together.',
     params: workflows.templateParams,
     reply: workflows.templateSchema,
     problems: ['template_unknown'],

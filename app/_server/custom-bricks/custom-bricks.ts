@@ -30,14 +30,12 @@ const entryOf = ({ id, version, updatedMs, member }: Row, file: Graph): CustomBr
 })
 const readRow = (row: Row) => skipInvalid(`The custom brick ${row.id}`, () => entryOf(row, parseStoredGraph(row.text)))
 
-/** Lists the team’s custom bricks by name, then the shipped ones. Files in a newer format than the caller reads are left out. */
-export async function listCustomBricks({ query: { maxFormat } }: Call<'listCustomBricks'>): Reply<'listCustomBricks'> {
+/** Lists the team’s custom bricks by name, then the shipped ones. */
+export async function listCustomBricks(): Reply<'listCustomBricks'> {
   const shipped = await readShippedBricks()
   const rows = await database().customBrick.findMany({ where: { id: { notIn: shipped.map(({ id }) => id) } }, include })
   const byName = (a: CustomBrick, b: CustomBrick) => a.file.name.localeCompare(b.file.name, 'en') || a.id.localeCompare(b.id, 'en')
-  const all = [...rows.flatMap((row) => readRow(row) ?? []).sort(byName), ...shipped.sort(byName)]
-  const numberOf = (format: string) => Number(format.split('/')[1])
-  return { bricks: all.filter(({ file }) => numberOf(file.format) <= numberOf(maxFormat)) }
+  return { bricks: [...rows.flatMap((row) => readRow(row) ?? []).sort(byName), ...shipped.sort(byName)] }
 }
 
 /**

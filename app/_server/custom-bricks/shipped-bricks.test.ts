@@ -34,11 +34,11 @@ async function payloadsOf(graph: Graph, httpOf = sampleData.httpOf) {
 const feedOf = (source: GraphNode, feed: GraphNode['config'] = {}, trigger = node('trigger', 'manual')) =>
   graphOf([trigger, source, node('feed', 'custom:median-feed', feed)], ['trigger.run>source.run', 'source.value>feed.value'], definitions)
 
-test('every file is valid, uses no outdated brick, and explains its parameters', () => {
+test('every file is valid, relies on no example, and explains its parameters', () => {
   expect(shipped.map(({ id }) => `${id.replace('custom:', '')}.json`)).toEqual(readdirSync('public/custom-bricks'))
   for (const definition of definitions) {
     const { diagnostics } = compile(graphOfDefinition(definition), catalogue)
-    expect(diagnostics.filter(({ code }) => code === 'newer_version' || code === 'example_default')).toEqual([])
+    expect(diagnostics.filter(({ code }) => code === 'example_default')).toEqual([])
     expect(definition.parameters.filter(({ help }) => !help)).toEqual([])
     expect(graphOfDefinition(definition).nodes).toEqual(definition.nodes)
   }
@@ -75,7 +75,7 @@ test('the template of many feeds embeds Price feeds as it is shipped, and has a 
   const { template, source } = (await readTemplateFile('price-feeds-demo')) ?? {}
   expect(source?.meta.definitions).toEqual(definitions.filter(({ id }) => id === 'custom:price-feeds'))
   expect(template?.packedGraph?.meta.parameters?.map(({ name }) => name)).toEqual(['pairs', 'threshold', 'heartbeatMs', 'chain'])
-  expect(template?.parameters.map(({ name }) => name)).toEqual(['threshold', 'heartbeatMs', 'chain'])
+  expect(template?.parameters.map(({ name }) => name)).toEqual(['pairs', 'threshold', 'heartbeatMs', 'chain'])
 })
 
 test('ERC-20 balance asks for its token', () => {

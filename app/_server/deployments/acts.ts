@@ -25,7 +25,7 @@ import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
 import { runtimeWarnings } from './operator-views'
 import { presentProposal } from './proposal-view'
-import { findRevisionOfBundle, findVersionGraph } from './version-graphs'
+import { findDeployedGraph, findRevisionOfBundle } from './version-graphs'
 import { approverKeyWarnings } from './warnings/approver-key-warnings'
 import { readFinalityWarnings } from './warnings/finality-warnings'
 import { OWNER_REPLACED_WARNING, termsWarnings } from './warnings/terms-warnings'
@@ -164,7 +164,7 @@ export async function prepareKeptVersion({ signed: { act }, workflowId, cipherte
     orderBy: { n: 'desc' },
   })
   if (running?.bundleCid !== act.terms.bundleId) return undefined
-  const { graph, source } = await findVersionGraph(db, act.deployment, running.n)
+  const { graph, source } = await findDeployedGraph(db, act.deployment, running.n)
   const version = {
     bundleText: running.bundle.text,
     name: running.deployment.name,

@@ -1,12 +1,12 @@
 import type { DeploymentSummary, OutdatedBrick } from '@/app/_schemas'
 import { listOverrulingRanges, runningFeedWarnings } from '@/engine/analysis/consequences'
-import { compile, expandGraph, findBrick, type Graph, graphSchema, makeBundle, upgradeFixOf } from '@/engine/core'
+import { compile, expandGraph, type Graph, graphSchema, listMigrations, makeBundle, upgradeGraph } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
-import { findVersionGraph } from './version-graphs'
+import { findDeployedGraph } from './version-graphs'
 
 type Deployed = Pick<DeploymentSummary, 'version' | 'status'> & { id: string; bundleId: string }
-type Findings = Pick<DeploymentSummary, 'outdatedBricks' | 'overrulingRanges' | 'feedWarnings'>
+type Findings = Pick<DeploymentSummary, 'outdatedBricks' | 'overrulingRanges' | 'feedWarnings' | 'upgradedBundleId'>
 
 const NONE: Findings = { outdatedBricks: [] }
 const MAX_CACHED = 50_000
@@ -14,7 +14,7 @@ const MAX_CACHED = 50_000
 const cache = new Map<string, Findings>()
 const keyOf = ({ id, version, bundleId }: Deployed) => `${id} ${version} ${bundleId}`
 
-/** Adds to each deployment the warnings about its old brick versions, its ranges and its feeds. A closed deployment has none. */
+/** Adds to each deployment the warnings about its changed bricks, its ranges and its feeds. A closed deployment has none. */
 export async function withOutdatedBricks<Row extends Deployed>(db: Database, rows: readonly Row[]): Promise<(Row & Findings)[]> {
   if (cache.size > MAX_CACHED) cache.clear()
   const found = new Map(rows.map((row) => [row.id, row.status === 'closed' ? NONE : cache.get(keyOf(row))]))
@@ -22,8 +22,8 @@ export async function withOutdatedBricks<Row extends Deployed>(db: Database, row
   const stored = await storedGraphs(db, missing)
   for (const row of missing) {
     const text = stored.get(`${row.id} ${row.version}`)
-    const graph = text === undefined ? (await findVersionGraph(db, row.id, row.version)).graph : graphSchema.parse(JSON.parse(text))
-    const outdated = findOutdatedBricks(graph)
+    const graph = text === undefined ? (await findDeployedGraph(db, row.id, row.version)).graph : graphSchema.parse(JSON.parse(text))
+    const outdated = findOutdatedBricks(graph, row.bundleId)
     cache.set(keyOf(row), outdated)
     found.set(row.id, outdated)
   }
@@ -38,27 +38,30 @@ async function storedGraphs(db: Database, rows: readonly Deployed[]): Promise<Ma
   return new Map(graphRows.map(({ id, n, text }) => [`${id} ${n}`, text]))
 }
 
-/** Compiles the expanded graph, because the compiler offers no upgrade for a brick inside a custom brick. */
-function findOutdatedBricks(packed: Graph): Findings {
+function findOutdatedBricks(packed: Graph, bundleId: string): Findings {
   const { graph, parents } = expandGraph(packed)
-  const { diagnostics, compiled } = compile(graph, catalogue)
-  const outdatedBricks = diagnostics.flatMap((diagnostic): OutdatedBrick[] => {
-    const upgrade = upgradeFixOf(diagnostic)
-    const node = graph.nodes.find(({ id }) => id === upgrade?.node)
-    if (!upgrade || !node) return []
+  const { compiled } = compile(upgradeGraph(graph, catalogue), catalogue)
+  const { id: upgradedBundleId, content } = compiled ? makeBundle(compiled) : { id: undefined, content: undefined }
+  // A graph may name earlier versions although its bundle was signed with today’s.
+  const isCurrent = upgradedBundleId === bundleId
+  const migrations = isCurrent ? [] : listMigrations(graph, catalogue)
+  const outdatedBricks = migrations.flatMap((migration): OutdatedBrick[] => {
+    const node = graph.nodes.find(({ id }) => id === migration.node)
+    if (migration.verdict === 'same' || !node || node.disabled) return []
     const { id, brick, version } = node
-    const title = findBrick(catalogue, brick, version)?.title ?? brick
-    const outdated = { node: id, brick, title, version, newestVersion: upgrade.version, message: diagnostic.message }
     const customBrick = parents.get(id)?.definition.name
-    if (customBrick === undefined) return [outdated]
-    const message = `${diagnostic.message} It is inside the custom brick “${customBrick}”: choose “Review update” in the editor if it is offered, or else upgrade it there.`
-    return [{ ...outdated, customBrick, message }]
+    const outdated = { node: id, brick, title: migration.brick.title, version, newestVersion: migration.version, message: migration.change }
+    return [customBrick === undefined ? outdated : { ...outdated, customBrick }]
   })
-  const content = compiled && makeBundle(compiled).content
   const feedWarnings = content ? runningFeedWarnings(content) : []
   const overrulingRanges = (content ? listOverrulingRanges(content) : []).map((range) => {
     const customBrick = parents.get(range.node)?.definition.name
     return customBrick === undefined ? range : { ...range, customBrick }
   })
-  return { outdatedBricks, ...(overrulingRanges.length > 0 && { overrulingRanges }), ...(feedWarnings.length > 0 && { feedWarnings }) }
+  return {
+    outdatedBricks,
+    ...(!isCurrent && upgradedBundleId && { upgradedBundleId }),
+    ...(overrulingRanges.length > 0 && { overrulingRanges }),
+    ...(feedWarnings.length > 0 && { feedWarnings }),
+  }
 }

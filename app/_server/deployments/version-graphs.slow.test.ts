@@ -2,8 +2,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Deployment, Drawing, Run, Workflow } from '@/app/_schemas'
 import { handlers } from '@/app/_server/api/handlers'
 import type { Hex } from '@/bricks/kit'
-import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
+import { type Graph, upgradeGraph } from '@/engine/core'
 import { bundleOf, feedGraph, guardedGraph, type Installation, pressRun, termsOf } from '@/engine/runtime/testing/installation.fixture'
+import { earlierGraph, todaysBundle } from '@/engine/workflow/bundle/earlier-bundles.fixture'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { ask } from '../test-api'
@@ -43,23 +44,16 @@ async function deployed(graph: Graph, more: object = {}): Promise<Hex> {
   return body.id
 }
 
-test('a deployment shows the editor’s warning about an old brick version, on its page and in the list, until it is upgraded', async () => {
-  const round = { id: 'round', brick: 'round', version: 1, config: {}, position: { x: 0, y: 0 } }
-  const last = plain.wires.find(({ from }) => from.node === 'agree')
-  const port = { node: 'round', port: 'value' }
-  const wires = [...plain.wires.filter((wire) => wire !== last), { from: last.from, to: port }, { from: port, to: last.to }]
-  const old = { ...plain, nodes: [...plain.nodes, round], wires }
-  const { diagnostics } = compile(old, catalogue)
-  const { message } = diagnostics.find(({ node }) => node === 'round')
-  const id = await deployed(old)
-  const { outdatedBricks } = await shown(id)
-  expect(outdatedBricks).toContainEqual({ node: 'round', brick: 'round', title: 'Round', version: 1, newestVersion: 2, message })
+test('a deployment lists its changed bricks, on its page and in the list, until it is upgraded', async () => {
+  const id = await deployed(plain)
+  // Only an earlier release could store such a graph, because today’s refuses it until the change is confirmed.
+  await database().drawing.updateMany({ where: { deploymentId: id }, data: { text: JSON.stringify(earlierGraph('weights')) } })
+  const { outdatedBricks, upgradedBundleId, graph: stored } = await shown(id)
+  expect(outdatedBricks).toMatchObject([{ brick: 'contract-write', title: 'Contract write', version: 4, newestVersion: 5 }])
+  expect([upgradedBundleId, bundleOf(upgradeGraph(stored, catalogue)).id]).toEqual([todaysBundle('weights').id, upgradedBundleId])
   expect((await ask(listDeployments)).body.deployments.find((one) => one.id === id).outdatedBricks).toEqual(outdatedBricks)
 
-  const graph = applyUpgrades(
-    old,
-    diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? []),
-  )
+  const graph = guarded
   await ask(upgrade, {
     method: 'POST',
     params: { id },

@@ -3,6 +3,7 @@ import type { Drawing, GraphDescription, RouteCall, routes } from '@/app/_schema
 import { Fault } from '@/bricks/kit'
 import {
   compile,
+  expandGraph,
   type Graph,
   graphOfBundle,
   graphSchema,
@@ -10,12 +11,14 @@ import {
   parseGraph,
   readBundle,
   signedActSchema,
+  upgradeGraph,
   withoutPins,
 } from '@/engine/core'
 import { unknownRun } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
+import { readStoredGraph } from '../stored-graph'
 
 type VersionGraph = Omit<Drawing, keyof GraphDescription>
 
@@ -39,19 +42,25 @@ export async function getRunDrawing({ params: { id } }: RouteCall<typeof routes.
 
 const present = (found: VersionGraph): Drawing => ({ ...found, ...describeGraph(found.graph, catalogue) })
 
-/** The graph that the bundle of a version came from. */
+/** The graph that the bundle of a version came from, migrated like its workflow. */
 export async function findVersionGraph(db: Database, deploymentId: string, n: number): Promise<VersionGraph> {
+  const found = await findDeployedGraph(db, deploymentId, n)
+  return { ...found, graph: readStoredGraph(found.graph) }
+}
+
+/** The graph that the bundle of a version came from, with the brick versions that the owner signed. */
+export async function findDeployedGraph(db: Database, deploymentId: string, n: number): Promise<VersionGraph> {
   const { drawing, deployment, bundleCid, revision, signedAct } = await db.deploymentVersion.findUniqueOrThrow({
     where: { deploymentId_n: { deploymentId, n } },
     include: { drawing: true, deployment: { select: { name: true, workflowId: true } } },
   })
   const versionFields = { version: n, bundleId: bundleCid }
   if (drawing) return { ...versionFields, source: 'deployed', graph: graphSchema.parse(JSON.parse(drawing.text)) }
-  const revised = await findRevisionOfBundle(db, bundleCid, deployment.workflowId, revision)
-  if (revised) return { ...versionFields, source: 'revision', graph: withoutPins(revised) }
   const { text, terms } = withTerms(signedActSchema.parse(signedAct).act, deploymentId)
   const bundle = await db.bundle.findUniqueOrThrow({ where: { cid: bundleCid } })
   const graph = graphOfBundle(readBundle(bundle.text, bundleCid).content, text?.name ?? deployment.name)
+  const revised = await findRevisionOfBundle(db, upgradedBundleIdOf(graph), deployment.workflowId, revision)
+  if (revised) return { ...versionFields, source: 'revision', graph: withoutPins(revised) }
   return { ...versionFields, source: 'bundle', graph: { ...graph, meta: { ...graph.meta, targets: terms.targets } } }
 }
 
@@ -61,14 +70,19 @@ export async function findVersionGraph(db: Database, deploymentId: string, n: nu
  */
 export async function findRevisionOfBundle(
   db: Database,
-  bundleId: string,
+  bundleId: string | undefined,
   workflowId: string | null,
   n: number | null,
 ): Promise<Graph | undefined> {
-  if (workflowId === null || n === null) return undefined
+  if (bundleId === undefined || workflowId === null || n === null) return undefined
   const row = await db.revision.findUnique({ where: { workflowId_n: { workflowId, n } } })
   const parsed = row && parseGraph(row.graph)
   if (!parsed?.ok) return undefined
-  const { compiled } = compile(parsed.graph, catalogue)
-  return compiled && makeBundle(compiled).id === bundleId ? parsed.graph : undefined
+  return upgradedBundleIdOf(parsed.graph) === bundleId ? parsed.graph : undefined
+}
+
+/** Returns the id of the bundle that a graph gives once all changes of its bricks are confirmed. */
+function upgradedBundleIdOf(graph: Graph): string | undefined {
+  const { compiled } = compile(upgradeGraph(expandGraph(graph).graph, catalogue), catalogue)
+  return compiled && makeBundle(compiled).id
 }

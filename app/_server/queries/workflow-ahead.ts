@@ -1,7 +1,8 @@
 import * as z from 'zod'
 import { canonicalJson } from '@/bricks/kit'
-import { expandGraph, type Graph, graphSchema } from '@/engine/core'
+import { expandGraph, type Graph, graphSchema, upgradeGraph } from '@/engine/core'
 import { Prisma } from '@/prisma/client/client'
+import { catalogue } from '../catalogue'
 import type { Database, Transaction } from '../database'
 
 /** SQL expression: the part of a graph that affects runs, which is its bricks without positions and names, and its wires, regardless of order. */
@@ -20,12 +21,13 @@ const deployedGraph = Prisma.sql`coalesce(
     (select regexp_replace(text, ${UNSTORABLE_ESCAPE}, ${String.raw`\1?`}, 'g')::jsonb from drawing where deployment_id = v.deployment_id and n = v.n))`
 
 /**
- * Whether the newest revision of a workflow `w` would run something else than version `v`. It is null if either has custom bricks, which
- * SQL cannot expand.
+ * Whether the newest revision of a workflow `w` would run something else than version `v`. It is null if they differ, or if either
+ * has custom bricks, because SQL can neither migrate nor expand them.
  */
 const aheadSql = Prisma.sql`case when v.revision = w.revision then 'false' else coalesce((
-    select case when now.graph #> '{meta,definitions}' is not null or was.graph #> '{meta,definitions}' is not null then 'null'
-      else to_jsonb((${graphSemanticsSql(Prisma.sql`now.graph`)}) is distinct from (${graphSemanticsSql(Prisma.sql`was.graph`)})) end
+    select case when now.graph #> '{meta,definitions}' is not null or was.graph #> '{meta,definitions}' is not null
+      or (${graphSemanticsSql(Prisma.sql`now.graph`)}) is distinct from (${graphSemanticsSql(Prisma.sql`was.graph`)})
+      then 'null'::jsonb else 'false' end
     from revision now, (select ${deployedGraph} as graph offset 0) was
     where now.workflow_id = w.id and now.n = w.revision and was.graph is not null
   ), to_jsonb(v.revision < w.revision), 'false') end`
@@ -52,10 +54,10 @@ export async function findWithUndeployedChanges(db: Database | Transaction, depl
 const MAX_CACHED = 50_000
 /** Versions and revisions never change, so each pair is compared once per process. */
 const cache = new Map<string, boolean>()
-const pairSchema = z.tuple([z.object({ now: graphSchema, was: graphSchema })])
+const pairSchema = z.tuple([z.object({ now: graphSchema, was: graphSchema, upgradeGraph })])
 
 /**
- * Compares the graphs with their custom bricks expanded. Packing or unpacking a custom brick changes nothing that runs, but editing its
+ * Compares the graphs with their custom bricks expanded and their bricks upgraded. Packing or unpacking a custom brick changes nothing that runs, but editing its
  * definition does.
  */
 async function isAheadWhenExpanded(db: Database | Transaction, { id, version, revision }: Row): Promise<boolean> {
@@ -75,7 +77,7 @@ async function isAheadWhenExpanded(db: Database | Transaction, { id, version, re
 }
 
 function expandedSemanticsOf(packed: Graph): string {
-  const { nodes, wires } = expandGraph(packed).graph
+  const { nodes, wires } = upgradeGraph(expandGraph(packed).graph, catalogue)
   return [...nodes.map(({ position: _position, name: _name, ...node }) => node), ...wires]
     .map((part) => canonicalJson(part))
     .sort()

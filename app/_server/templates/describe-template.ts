@@ -1,9 +1,8 @@
 import type { TemplateSummary } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
-import { compile, dependsOnOneSource, type Graph, makeBundle } from '@/engine/core'
+import { compile, dependsOnOneSource, expandGraph, type Graph, makeBundle, withReusables } from '@/engine/core'
 import { templateKeywords, templateListings } from '@/engine/server'
 import { catalogue } from '../catalogue'
-import { flattenTemplate } from './flatten-template'
 import { templateCard } from './template-cards'
 import { templateCost } from './template-cost'
 import { templateNeeds } from './template-needs'
@@ -16,7 +15,7 @@ export interface Template extends TemplateSummary {
 
 /** Compiles and prices a template. @throws {Error} if its custom bricks cannot be expanded. */
 export function describeTemplate(slug: string, source: Graph): Template {
-  const { graph, parameters } = flattenTemplate(source)
+  const { graph } = expandGraph(source)
   const { compiled, diagnostics } = compile(source, catalogue, { deploying: true })
   if (graph.meta.definitions || graph.meta.parameters) throw new Error(diagnostics[0]?.message)
   const brickIds = graph.nodes.map(({ brick }) => brick)
@@ -33,8 +32,8 @@ export function describeTemplate(slug: string, source: Graph): Template {
     bricks: brickIds.length,
     brickIds: [...new Set(brickIds)],
     topics,
-    graph,
-    parameters,
+    graph: withReusables(source, { parameters: [] }),
+    parameters: source.meta.parameters ?? [],
     ...(source.meta.definitions ? { packedGraph: source } : {}),
     ...templateCard(slug, graph),
     isPublished: false,

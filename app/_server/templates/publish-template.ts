@@ -61,8 +61,7 @@ function columnsOf(slug: string, source: Graph): { text: string; summary: string
   requireSize('The template', source, MAX_GRAPH_BYTES)
   bundleToDeploy(source)
   checkForm(source)
-  const { graph, packedGraph: _, ...summary } = describeTemplate(slug, source)
-  requireSize('The template with its custom bricks unpacked', graph, MAX_GRAPH_BYTES)
+  const { graph: _graph, packedGraph: _packedGraph, ...summary } = describeTemplate(slug, source)
   requireSize('The list of parameters', summary.parameters, MAX_PARAMETER_BYTES)
   return { text: JSON.stringify(source), summary: JSON.stringify(summary) }
 }

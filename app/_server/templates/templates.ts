@@ -7,7 +7,7 @@ import { hasAtLeastRole, type RequestWithHeaders } from '../access/roles'
 import { database } from '../database'
 import type { Call, Reply } from '../http/use-case'
 import { skipInvalid } from '../skip-invalid'
-import { parseStoredGraph } from '../stored-graph'
+import { parseStoredGraph, readStoredGraph } from '../stored-graph'
 import { describeTemplate } from './describe-template'
 import { readTemplateFile, readTemplateFiles } from './template-files'
 
@@ -44,7 +44,7 @@ export const readTemplateSource = async (slug: string): Promise<Graph> =>
 
 async function readPublished(slug: string) {
   const row = await database().publishedTemplate.findUnique({ where: { slug }, select: { text: true, ...publisher } })
-  const source = row && skipInvalid(`The published template ${slug}`, () => parseStoredGraph(row.text))
+  const source = row && skipInvalid(`The published template ${slug}`, () => readStoredGraph(parseStoredGraph(row.text)))
   if (!row || !source) throw templateUnknown(slug)
   return { row, source }
 }

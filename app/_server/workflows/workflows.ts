@@ -1,12 +1,13 @@
 import { workflowId } from '@/app/_schemas'
 import { canonicalJson, Fault } from '@/bricks/kit'
-import { emptyGraph, type Graph, graphSchema } from '@/engine/core'
+import { emptyGraph, type Graph, migrateGraph } from '@/engine/core'
 import { Prisma } from '@/prisma/client/client'
 import { authorize } from '../access/authorize'
 import { callerOf } from '../access/caller'
 import { hiddenWorkflows } from '../access/hidden'
 import { redactReply } from '../access/redact'
 import type { RequestWithHeaders } from '../access/roles'
+import { catalogue } from '../catalogue'
 import { type Database, database, type Transaction } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
 import { Refusal } from '../http/problem'
@@ -14,6 +15,7 @@ import type { Call, Reply } from '../http/use-case'
 import { newId } from '../new-id'
 import { readRevisions, readSummaries, workflowUnknown } from '../queries/workflow-rows'
 import { countWorkflows, matching, readTags, searchColumnsOf } from '../queries/workflow-search'
+import { readStoredGraph } from '../stored-graph'
 import { readTemplateSource } from '../templates/templates'
 import { eraseExpired, RETENTION_MS, withinRetentionFilter } from './deleted-workflows'
 import { findUniqueName } from './unique-name'
@@ -102,13 +104,15 @@ export async function saveWorkflow({ params: { id }, body: { revision, graph, sa
       saveId === undefined ? null : await tx.revision.findUnique({ where: { workflowId_saveId: { workflowId: id, saveId } } })
     if (repeated) return saved(repeated.n, Number(repeated.createdMs))
     const newest = await tx.revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: workflow.revision } } })
-    if (canonicalJson(newest.graph) === canonicalJson(graph)) return saved(workflow.revision, Number(workflow.updatedMs))
+    const current = readStoredGraph(newest.graph)
+    if (canonicalJson(current) === canonicalJson(migrateGraph(graph, catalogue)))
+      return saved(workflow.revision, Number(workflow.updatedMs))
     if (revision !== workflow.revision)
       throw new Refusal(
         'stale_revision',
         `Your edits are based on revision ${revision}, but revision ${workflow.revision} has been saved since.`,
         'Compare with the current revision and save again based on it, or save your edits as a copy.',
-        { current: { revision: workflow.revision, updatedMs: Number(workflow.updatedMs), graph: newest.graph } },
+        { current: { revision: workflow.revision, updatedMs: Number(workflow.updatedMs), graph: current } },
       )
     const n = workflow.revision + 1
     const nowMs = Date.now()
@@ -148,7 +152,7 @@ export async function listRevisions({ params: { id }, query }: Call<'listRevisio
 export async function getRevision({ params: { id, n } }: Call<'getRevision'>): Reply<'getRevision'> {
   const row = await database().revision.findFirst({ where: { workflowId: id, n, workflow: withinRetentionFilter() } })
   if (!row) throw unknownRevision(n)
-  return { n, label: row.label, createdMs: Number(row.createdMs), graph: graphSchema.parse(row.graph) }
+  return { n, label: row.label, createdMs: Number(row.createdMs), graph: readStoredGraph(row.graph) }
 }
 
 /** Sets or removes a revision’s label. */
@@ -162,7 +166,7 @@ export async function labelRevision({ params: { id, n }, body: { label } }: Call
 export async function newestGraph(id: string): Promise<Graph> {
   const { revision } = await requireNotDeleted(database(), id)
   const { graph } = await database().revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: revision } } })
-  return graphSchema.parse(graph)
+  return readStoredGraph(graph)
 }
 
 /** Returns a workflow for server rendering of its page, or undefined if the caller gets none. The page then shows the API’s reason. */
@@ -180,7 +184,7 @@ async function readWorkflow(db: Database, id: string) {
   const [summary] = await readSummaries(db, Prisma.sql`w.id = ${id}`)
   if (!summary) throw workflowUnknown(id)
   const { graph } = await db.revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: summary.revision } } })
-  return { ...summary, graph: graphSchema.parse(graph) }
+  return { ...summary, graph: readStoredGraph(graph) }
 }
 
 async function findWorkflow(db: Database | Transaction, id: string) {

@@ -17,7 +17,7 @@ async function openChangedSource(page: Page): Promise<void> {
   const nodes = [
     { id: 'trigger', brick: 'manual', version: 1, config: {} },
     { id: 'file', brick: 'constant', version: 1, config: { type: 'text', value: CHANGED } },
-    { id: 'read', brick: 'csv', version: 3, config: { confirmed: CONFIRMED } },
+    { id: 'read', brick: 'csv', version: 6, config: { confirmed: CONFIRMED } },
     { id: 'sum', brick: 'list', version: 1, config: { operation: 'sum' } },
     { id: 'feed', brick: 'feed-write', version: 1, config: {} },
   ].map((node, at) => ({ ...node, position: { x: 280 * at, y: 0 } }))

@@ -1,6 +1,5 @@
 import type { Harm } from '../../protocol/deploy/harm'
 import type { GrantFile } from '../../protocol/settle/safe-grant/facts'
-import type { UpgradeFix } from '../../workflow/graph/upgrade'
 import type { BrickRename } from '../../workflow/upgrade/carry-state'
 
 /** The words of a consequence, in the order in which they are shown. */
@@ -33,7 +32,6 @@ export interface Consequence extends ConsequenceText {
     | { kind: 'carry-state'; rename: BrickRename }
     | { kind: 'validity'; minutes: number }
     | { kind: 'secrets' }
-    | UpgradeFix
     | { kind: 'safe-file'; file: GrantFile }
 }
 

@@ -31,7 +31,7 @@ export type Corruption =
 
 /** A change to the graph that stops a case. */
 export interface Guard {
-  kind: 'upgrade' | 'max-age' | 'bound' | 'second-source'
+  kind: 'max-age' | 'bound' | 'second-source'
   fix: Fix
 }
 

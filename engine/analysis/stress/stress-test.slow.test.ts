@@ -191,7 +191,6 @@ describe('guards', () => {
   it.each([
     ['a single source', feed, { 'a.example/p': ticker }, ['bound', 'max-age']],
     ['a sum', total, { 'a.example/p': days }, ['bound', 'second-source']],
-    ['an old Price oracle', oracle(2, 2), rates({ date: '2026-11-20' }), ['upgrade']],
   ])('every finding of %s has a guard, which stops it when the editor applies it', async (_, graph, replies, kinds) => {
     const { reached } = await stress(graph, replies)
     expect([...new Set(reached.map(({ guard }) => guard?.kind))].sort()).toEqual(kinds)

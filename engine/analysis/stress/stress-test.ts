@@ -2,6 +2,7 @@ import type { HttpReply, HttpRequest } from '../../../bricks/kit'
 import { splitReason } from '../../../bricks/kit/warning'
 import { holdersOf } from '../../protocol/attest/holders'
 import { compile } from '../../workflow/compile/compile'
+import { migrateGraph } from '../../workflow/compile/migrate-graph'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { expandGraph } from '../../workflow/graph/custom/expand'
 import type { Graph } from '../../workflow/graph/graph'
@@ -13,7 +14,6 @@ import { NOTHING_HAPPENS, summarizeStress } from './describe'
 import { findGaps, type Gap } from './gaps'
 import { comparisonFixesOf } from './guards/compare-sources'
 import { findGuards } from './guards/find-guards'
-import { upgradeOf } from './guards/upgrade'
 import { type Change, createJudge } from './judge'
 import { entriesOf } from './listed-sources'
 import { findDecidingProviders } from './moves/deciding-sources'
@@ -46,10 +46,12 @@ export interface StressInput {
  * @throws {Fault} `given_unfit` if the trigger’s pinned values do not fit it.
  *
  * @example
- * const { reached } = await stressTest({ graph, catalogue, http: replayExchanges(exchanges), nowMs })
+ * const { reached } = await stressTest({ graph: stored, catalogue, http: replayExchanges(exchanges), nowMs })
+  const graph = migrateGraph(stored, catalogue)
  * reached[0] // => { source: 'api.example.com', corruption: 'zero', field: '$.price', value: '0', expected: '3000', guard, … }
  */
-export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
+export async function stressTest({ graph: stored, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
+  const graph = migrateGraph(stored, catalogue)
   const context = { catalogue, nowMs, given }
   const send: Answer = (request) => http.request(request)
   const whole = compile(graph, catalogue)
@@ -162,10 +164,6 @@ async function testGraph(
     notes.push('Not every field of the responses was examined, so a source may not have moved with a true event.')
   if (events.length === 0 && !targets.every(isFinal) && runner.bundle.content.settlements.some(({ feed }) => feed))
     notes.push('No crash, rally or depeg was tried, because the test found no written number that follows the sources.')
-  const unguarded = [...findings.keys()].filter((testCase) => !guards.has(testCase)).flatMap(({ target }) => target.source.nodes)
-  for (const node of expansion.graph.nodes)
-    if (unguarded.includes(node.id) && upgradeOf(node, catalogue))
-      notes.push(`${node.id} has a newer version, which may request sources that were not recorded. Upgrade it, and test again.`)
   if (expansion.instances.size > 0 && reached.some(({ guard }) => !guard))
     notes.push('Guards inside custom bricks were not tried. Unpack a custom brick to get them.')
   const result = { ...counts, reached, limited, incomplete: gaps.length > 0, ...deciding, events, notes }

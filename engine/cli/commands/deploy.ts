@@ -5,10 +5,14 @@ import { DEFAULT_COMMITTEE_SIZE } from '../../protocol/committee/default-terms'
 import { deployedName } from '../../protocol/deploy/deployed-name'
 import { addressOf } from '../../protocol/deploy/owner-key'
 import { operatorsOf } from '../../protocol/deploy/terms'
+import type { Client } from '../../sdk/client'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
+import { migrateGraph } from '../../workflow/compile/migrate-graph'
+import { upgradeGraph } from '../../workflow/compile/upgrade-graph'
 import type { Diagnostic } from '../../workflow/graph/diagnostic'
 import { withoutPins } from '../../workflow/graph/graph'
+import { type ParsedGraph, parseGraph } from '../../workflow/graph/parse-graph'
 import { type BrickRename, carryState } from '../../workflow/upgrade/carry-state'
 import { setConfirmations } from '../../workflow/upgrade/set-confirmations'
 import { checkConfirmations } from '../approving/check-confirmations'
@@ -124,79 +128,103 @@ If the deployment has approvers, the command only creates a proposal, and prints
 With --seal, repeating it creates a new proposal. It withdraws an earlier proposal only if the two differ in nothing but the secrets that it seals again.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the deployment was refused. 4: only proposed, so nothing has changed yet.`,
   async run(args) {
-    const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
-    const { json, 'dry-run': isDryRun } = values
+    const { values, positionals } = parseDeployArgs(args)
     const file = onlyFile(positionals, 'workflow file')
-    const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
-    const seal = readSealRequest(values, choices)
-    const renames = (values['carry-state'] ?? []).map(readRename)
-    const confirmations = values.confirmations === undefined ? undefined : wholeNumber(values.confirmations, '--confirmations', 1, 1_000)
-    const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
-    if (values.owner !== undefined && (!isDryRun || values['key-file'] !== undefined))
-      throw new UsageError('--owner replaces --key-file, and only with --dry-run.')
-    if (values.name !== undefined && !/^.{1,120}$/.test(values.name.trim())) throw new UsageError('--name takes 1 to 120 characters.')
-    const remote = connect(values)
-    // The key is read first. If the key file and the workflow file were swapped, this fails before the workflow parser can quote the key in
-    // an error.
-    const signer = values.owner === undefined ? await readKey(values) : undefined
-    const account = signer ?? accountOf(values.owner ?? '')
-
-    const { graph, bundle, diagnostics: found } = await compileFile(file, values.set ?? [], values.name, renames, confirmations)
-    if (!graph || !bundle) {
-      const diagnostics = graph ? await withRemoteHostWarnings(found, remote.client, graph) : found
-      if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
-      else printDiagnostics(diagnostics)
-      return EXIT.different
-    }
-    let diagnostics = found
-    let isPlanned = false
-    const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
-    const policy = harmPolicyOf(values)
-    const result = await deployWorkflow(
-      remote.client,
-      {
-        graph,
-        bundle,
-        account,
-        choices,
-        renames,
-        mayDiscardState: policy.mayDiscardState,
-        deploymentId,
-        mayRecreate: values.recreate,
-        seal,
-      },
-      {
-        signer: isDryRun ? undefined : signer,
-        policy,
-        findWarnings: async (plan) => (isDryRun ? findSecretWarnings(remote, signer, bundle, plan) : []),
-        async onPlan(plan) {
-          diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
-          const calls = listExactCalls(plan.carried?.graph ?? graph, await loadWholeCatalogue(), Date.now())
-          printPlan(plan, diagnostics, subject, json, formatCalls(calls))
-          for (const { id, formerId } of plan.carried?.remembered ?? [])
-            console.error(`note: “${id}” keeps the id and state of “${formerId}”, because of an earlier --carry-state.`)
-          // A retry plans again, and the owner has answered by then.
-          const canAsk = !isPlanned && !isDryRun && !json && values['key-file'] !== '-' && file !== '-' && isInteractive()
-          isPlanned = true
-          await checkConfirmations(remote.client, plan, { isRequired: values['require-confirmed'], canAsk })
-        },
-      },
-    ).catch(async (error: unknown) => {
-      // The compiler’s warnings are printed with the plan. Without a plan they still apply, and may explain the failure.
-      if (!isPlanned && !json) printDiagnostics(await withRemoteHostWarnings(found, remote.client, graph, choices.operators))
-      throw error
-    })
-    const rehearsal = isDryRun ? await rehearsePlan(remote.client, result.plan.carried?.graph ?? graph, result.plan) : null
-    if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
-    printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
-    if (result.deployment?.usesSafe && !result.proposal && !(isDryRun && result.plan.act))
-      await printSafeFindings(remote.client, result.deployment, json ? [] : result.plan.warnings)
-    if (values.strict && isDryRun && listUnaccepted(result.plan, policy).length > 0)
-      console.error('note: Without --dry-run, --strict refuses this version, because it breaks consumers or discards state.')
-    if (values.strict && rehearsal) return strictExitCode(rehearsal)
-    return result.proposal ? EXIT.proposed : EXIT.ok
+    return deploy(values, () => loadFilled(file, values.set ?? []), file === '-')
   },
+}
+
+const parseDeployArgs = (args: string[]) => parseArgs({ args, allowPositionals: true, options: OPTIONS })
+
+/** `phat deployments upgrade-bricks`: deploys the graph that a deployment runs again, with its bricks upgraded. It takes the options of `phat deploy`. */
+export function upgradeBricks(args: string[]): Promise<number> {
+  const { values, positionals } = parseDeployArgs(args)
+  const [given, ...more] = positionals
+  if (given === undefined || more.length > 0) throw new UsageError('Specify the deployment’s id.')
+  if (values.set || values.deployment !== undefined) throw new UsageError('--set and --deployment do not apply to upgrade-bricks.')
+  const id = readId(given, 'deployment')
+  return deploy({ ...values, deployment: id }, async (client) => {
+    const { graph, name } = await client.getDeployment({ params: { id } })
+    const parsed = parseGraph(graph)
+    return parsed.ok ? { ok: true, graph: upgradeGraph({ ...parsed.graph, name }, await loadWholeCatalogue()) } : parsed
+  })
+}
+
+async function deploy(
+  values: ReturnType<typeof parseDeployArgs>['values'],
+  load: (client: Client) => Promise<ParsedGraph>,
+  usesStdin = false,
+): Promise<number> {
+  const { json, 'dry-run': isDryRun } = values
+  const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
+  const seal = readSealRequest(values, choices)
+  const renames = (values['carry-state'] ?? []).map(readRename)
+  const confirmations = values.confirmations === undefined ? undefined : wholeNumber(values.confirmations, '--confirmations', 1, 1_000)
+  const deploymentId = values.deployment === undefined ? undefined : readId(values.deployment, 'deployment')
+  if (values.owner !== undefined && (!isDryRun || values['key-file'] !== undefined))
+    throw new UsageError('--owner replaces --key-file, and only with --dry-run.')
+  if (values.name !== undefined && !/^.{1,120}$/.test(values.name.trim())) throw new UsageError('--name takes 1 to 120 characters.')
+  const remote = connect(values)
+  // The key is read first. If the key file and the workflow file were swapped, this fails before the workflow parser can quote the key in
+  // an error.
+  const signer = values.owner === undefined ? await readKey(values) : undefined
+  const account = signer ?? accountOf(values.owner ?? '')
+
+  const { graph, bundle, diagnostics: found } = await compileLoaded(await load(remote.client), values.name, renames, confirmations)
+  if (!graph || !bundle) {
+    const diagnostics = graph ? await withRemoteHostWarnings(found, remote.client, graph) : found
+    if (json) console.log(JSON.stringify({ ok: false, diagnostics }))
+    else printDiagnostics(diagnostics)
+    return EXIT.different
+  }
+  let diagnostics = found
+  let isPlanned = false
+  const subject = { name: deployedName(graph), owner: account.address, url: remote.url }
+  const policy = harmPolicyOf(values)
+  const result = await deployWorkflow(
+    remote.client,
+    {
+      graph,
+      bundle,
+      account,
+      choices,
+      renames,
+      mayDiscardState: policy.mayDiscardState,
+      deploymentId,
+      mayRecreate: values.recreate,
+      seal,
+    },
+    {
+      signer: isDryRun ? undefined : signer,
+      policy,
+      findWarnings: async (plan) => (isDryRun ? findSecretWarnings(remote, signer, bundle, plan) : []),
+      async onPlan(plan) {
+        diagnostics = await withRemoteHostWarnings(found, remote.client, graph, operatorsOf(plan.terms))
+        const calls = listExactCalls(plan.carried?.graph ?? graph, await loadWholeCatalogue(), Date.now())
+        printPlan(plan, diagnostics, subject, json, formatCalls(calls))
+        for (const { id, formerId } of plan.carried?.remembered ?? [])
+          console.error(`note: “${id}” keeps the id and state of “${formerId}”, because of an earlier --carry-state.`)
+        // A retry plans again, and the owner has answered by then.
+        const canAsk = !isPlanned && !isDryRun && !json && values['key-file'] !== '-' && !usesStdin && isInteractive()
+        isPlanned = true
+        await checkConfirmations(remote.client, plan, { isRequired: values['require-confirmed'], canAsk })
+      },
+    },
+  ).catch(async (error: unknown) => {
+    // The compiler’s warnings are printed with the plan. Without a plan they still apply, and may explain the failure.
+    if (!isPlanned && !json) printDiagnostics(await withRemoteHostWarnings(found, remote.client, graph, choices.operators))
+    throw error
+  })
+  const rehearsal = isDryRun ? await rehearsePlan(remote.client, result.plan.carried?.graph ?? graph, result.plan) : null
+  if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
+  printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
+  if (result.deployment?.usesSafe && !result.proposal && !(isDryRun && result.plan.act))
+    await printSafeFindings(remote.client, result.deployment, json ? [] : result.plan.warnings)
+  if (values.strict && isDryRun && listUnaccepted(result.plan, policy).length > 0)
+    console.error('note: Without --dry-run, --strict refuses this version, because it breaks consumers or discards state.')
+  if (values.strict && rehearsal) return strictExitCode(rehearsal)
+  return result.proposal ? EXIT.proposed : EXIT.ok
 }
 
 /** Some CI services give their jobs a terminal at which nobody answers. */
@@ -211,22 +239,27 @@ function accountOf(address: string) {
   return { owner, address: addressOf(owner) }
 }
 
-async function compileFile(
-  file: string,
-  settings: readonly string[],
+async function loadFilled(file: string, settings: readonly string[]): Promise<ParsedGraph> {
+  const loaded = await loadWorkflow(file)
+  if (!loaded.ok) return loaded
+  const filled = await setParameters(loaded.graph, file, settings)
+  return filled.ok ? { ...filled, warnings: [...(loaded.warnings ?? []), ...(filled.warnings ?? [])] } : filled
+}
+
+async function compileLoaded(
+  filled: ParsedGraph,
   name: string | undefined,
   renames: readonly BrickRename[],
   confirmations: number | undefined,
 ) {
-  const loaded = await loadWorkflow(file)
-  const filled = loaded.ok ? await setParameters(loaded.graph, file, settings) : loaded
   if (!filled.ok) return { diagnostics: filled.diagnostics }
   const catalogue = await loadWholeCatalogue()
-  const chosen = confirmations === undefined ? filled.graph : setConfirmations(filled.graph, catalogue, confirmations)
+  const migrated = migrateGraph(filled.graph, catalogue)
+  const chosen = confirmations === undefined ? migrated : setConfirmations(migrated, catalogue, confirmations)
   // Pinned values may have been fetched with a secret, so they never leave this machine.
   const graph = withoutPins({ ...renames.reduce(carryState, chosen), name: name?.trim() ?? filled.graph.name })
   const result = compile(graph, catalogue, { deploying: true })
-  const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
+  const diagnostics: Diagnostic[] = [...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }
 }
 

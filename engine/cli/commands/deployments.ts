@@ -86,6 +86,7 @@ phat deployments items ID|FILE [--key-file KEY]
 phat deployments retry ID|FILE --item ITEM --key-file KEY [--unpaid] [--follow]
 phat deployments dismiss ID|FILE --item ITEM|--until TIME --key-file KEY
 phat deployments resume-calls ID|FILE --key-file KEY [--item ITEM]
+phat deployments upgrade-bricks ID --key-file KEY [--dry-run]
 phat deployments proposals ID|FILE [--key-file KEY]
 phat deployments withdraw LINK [--key-file KEY]
 phat deployments replace-owner ID --key-file NEW_KEY [--from EVIDENCE [--keep FILE] --out FILE]
@@ -94,6 +95,7 @@ Lists an installation’s deployments, or acts on one. If you give a workflow FI
 pause, resume and close sign nothing if the deployment is already in that state. Closing is permanent: the deployment’s feeds stop, and its stake is returned.
 The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 list and show print what is wrong, with the same causes and remedies as a deployment’s page. They exit with 0 even if it is failing. With --json, show prints {ok, id, health, findings}.
+upgrade-bricks signs the running workflow again with today’s bricks, which confirms their changes. It has the options, output and exit codes of phat deploy.
 run starts one run. If the installation’s reply is lost, the command fails instead of starting a second run.
 If a value names a pay list’s round, run prints the earlier rounds, the rows and their total. It signs only with --round.
 release lets held values through their Jump limits, and starts a run if the workflow can be run manually.
@@ -151,6 +153,7 @@ The installation may have withheld an approved version from the nodes. If that v
   --json                print {ok, deployments} for list, {ok, id, runId} for run and retry, {ok, id, changed, ranges, untilMs, runId} for release, {ok, id, queue, items} for items, {ok, id, dismissed} for dismiss, {ok, id, resumed, item, unknown, total, next} for resume-calls, {ok, id, owner, approvers, proposals} for proposals, {ok, proposal} for withdraw, and otherwise {ok, id, status, changed}
                         An action that is only proposed prints {ok: false, id, changed: false, proposal}, or with --out, file instead of proposal`,
   async run(args) {
+    if (args[0] === 'upgrade-bricks') return (await import('./deploy')).upgradeBricks(args.slice(1))
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [verb = 'list', ...rest] = positionals
     const choice = readItemChoice(verb, values)

@@ -30,7 +30,7 @@ it('reads and guards the sources only with --fetch, and reports the status of on
 it('asks with the answers to copy, and reads a job from standard input', () => {
   expect(phat(['draft', 'a price feed'])).toMatchObject({ status: 1, stderr: expect.stringMatching(/Questions\n.+\n +--answer /) })
   const job = JSON.stringify({ tasks: [{ httpTask: { url: 'https://api.example/p' } }, { jsonParseTask: { path: '$.p' } }] })
-  expect(JSON.parse(phat(['draft', '-', '--json'], job).stdout)).toMatchObject({ from: 'switchboard', graph: { format: 'phat.graph/1' } })
+  expect(JSON.parse(phat(['draft', '-', '--json'], job).stdout)).toMatchObject({ from: 'switchboard', graph: { format: 'phat.graph/4' } })
 })
 
 it('takes no missing file for a sentence, and does not write over the job', () => {

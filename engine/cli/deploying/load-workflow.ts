@@ -11,9 +11,12 @@ import { splitPair } from './options'
 import { withTemplateParameters } from './template-parameters'
 import { registerTypeScript } from './typescript-hooks'
 
+/** Whether a workflow is code, and not a graph file. */
+export const isModule = (file: string): boolean => /\.m?[jt]s$/.test(file)
+
 /** Reads a graph file, or runs a module and takes its default export. @throws {Fault} `no_file`, `module_failed`. */
 export async function loadWorkflow(file: string): Promise<ParsedGraph> {
-  if (!/\.m?[jt]s$/.test(file)) return readGraph(file)
+  if (!isModule(file)) return readGraph(file)
   // A missing file gets the same message as a missing graph file.
   await readBytes(file)
   if (file.endsWith('ts')) await registerTypeScript()
@@ -45,11 +48,7 @@ async function evaluate(file: string): Promise<string> {
 /** Fills in the parameters of the workflow that was loaded from `file`, from `--set NAME=VALUE` options. @throws {UsageError} */
 export async function setParameters(loaded: Graph, file: string, settings: readonly string[]): Promise<ParsedGraph> {
   if (settings.length === 0) return { ok: true, graph: loaded }
-  const graph = await withTemplateParameters(
-    loaded,
-    file,
-    settings.map((setting) => setting.replace(/=.*/s, '')),
-  )
+  const graph = await withTemplateParameters(loaded, file)
   const values = new Map<string, Graph['nodes'][number]['config'][string]>()
   for (const setting of settings) {
     const [name, text] = splitPair(setting, '--set NAME=VALUE')

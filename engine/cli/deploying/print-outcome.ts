@@ -45,9 +45,9 @@ export function printPlan(
   if (!json && plan.timing) console.log([...formatTiming(plan.timing), ''].map(oneLine).join('\n'))
   for (const list of plan.newPayments ?? []) (json ? console.error : console.log)([...formatNewPayments(list), ''].join('\n'))
   const all = [
-    ...(json ? diagnostics.filter(isMisread) : withoutConfirmed(diagnostics, warnings)).map((diagnostic) => ({
+    ...(json ? [] : withoutConfirmed(diagnostics, warnings)).map((diagnostic) => ({
       harm: harmOf(diagnostic.code),
-      text: isMisread(diagnostic) ? formatMisread(diagnostic) : oneLine(formatDiagnostic(diagnostic)),
+      text: oneLine(formatDiagnostic(diagnostic)),
     })),
     ...(json ? warnings.filter(isProminent) : warnings).map((warning) => ({
       harm: warning.harm ?? harmOf(warning.code),
@@ -83,10 +83,6 @@ function formatWarning(warning: Warning): string {
     ? `\n${oneLine(`WARNING ${code}: ${message}`)}\n  ${oneLine(remedy)}\n`
     : oneLine(`warning ${code}: ${message} ${remedy}`)
 }
-
-const isMisread = ({ code }: Diagnostic): boolean => code === 'value_misread'
-
-const formatMisread = (diagnostic: Diagnostic): string => `\n${oneLine(formatDiagnostic(diagnostic)).replace(/^warning/, 'WARNING')}\n`
 
 const HARM_TOPICS = { consumers: 'broken consumers', state: 'discarded state', data: 'bad data' } as const
 

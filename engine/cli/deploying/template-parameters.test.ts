@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { graphSchema } from '../../workflow/graph/graph'
 import { setParameters } from './load-workflow'
 import { withTemplateParameters } from './template-parameters'
@@ -18,28 +18,6 @@ it('sets a parameter of an edited copy, and keeps the edit', async () => {
   const result = await setParameters(read(DEMO, '"0.1"', '"2"'), 'copy.json', ['pair=BTC/USD'])
   const configs = result.ok && Object.fromEntries(result.graph.nodes.map(({ id, config }) => [id, config]))
   expect(configs).toMatchObject({ oracle: { pair: 'BTC/USD' }, deviation: { percent: '2' } })
-})
-
-it.each(['2eb09880', '528ff69b'])('sets the earlier parameters in a copy of release %s’s Uniswap template', async (release) => {
-  const graphs = JSON.parse(readFileSync(`e2e/released/${release}/graphs.json`, 'utf8'))
-  const copy = graphSchema.parse(graphs['public/templates/uniswap-v3.json'])
-  const result = await setParameters(copy, 'copy.json', ['window=600', 'min=5', 'quoteDecimals=8'])
-  const configs = result.ok && Object.fromEntries(result.graph.nodes.map(({ id, config }) => [id, config]))
-  expect(configs).toMatchObject({
-    pool: { args: { secondsAgos: '[600, 0]' } },
-    price: { expression: expect.stringContaining('18 - 8') },
-    limits: { min: '5' },
-  })
-})
-
-it('uses the earlier Uniswap template, with a warning, for a script that sets its parameters in the shipped file', async () => {
-  const warn = vi.spyOn(console, 'error').mockImplementation(() => {})
-  const file = 'public/templates/uniswap-v3.json'
-  const bricksFor = async (setting) => (await setParameters(read(file), file, [setting])).graph.nodes.map(({ brick }) => brick)
-  expect(await bricksFor('min=5')).toContain('sources')
-  expect(await bricksFor('window=600')).toContain('evm-read')
-  expect(warn).toHaveBeenCalledOnce()
-  warn.mockRestore()
 })
 
 it('lists the known parameters for an unknown name', async () => {

@@ -18,34 +18,17 @@ export async function readShippedTemplate(folder: string, slug: string): Promise
 
 /**
  * Gives a shipped template, or a copy of one, its parameters. A copy is recognised by the workflow’s name, or else by the file’s. It keeps
- * the settings that were edited, as it would in the editor. A copy from before its template was rebuilt gets the parameters
- * that it had then, from `public/earlier`. So that a script keeps working, the unedited new template is replaced by the earlier one if
- * only that has all of `names`. Any other graph is returned as it is.
+ * the settings that were edited, as it would in the editor. Any other graph is returned as it is.
  */
-export async function withTemplateParameters(graph: Graph, file: string, names: readonly string[] = []): Promise<Graph> {
+export async function withTemplateParameters(graph: Graph, file: string): Promise<Graph> {
   const folder = templateFolder()
   if (graph.meta.parameters || !folder) return graph
   const slug = (await readTemplates(folder)).find(({ name }) => name === graph.name)?.slug ?? path.parse(file).name
-  const versions = await Promise.all([folder, path.resolve(folder, '../earlier/templates')].map((each) => readShippedTemplate(each, slug)))
-  const [current, earlier] = versions
-  const hasAllNames = ({ meta }: Graph) => names.every((name) => meta.parameters?.some((one) => one.name === name))
-  if (
-    current &&
-    earlier &&
-    !hasAllNames(current) &&
-    hasAllNames(earlier) &&
-    JSON.stringify(graph.nodes) === JSON.stringify(current.nodes)
-  ) {
-    console.error(
-      `Warning: these parameters belong to the earlier “${earlier.name}”, so that is used. See docs/reference/release-notes.md for its faults.`,
-    )
-    return earlier
-  }
+  const template = await readShippedTemplate(folder, slug)
   const hasSameBricks = ({ nodes }: Graph) =>
     graph.nodes.every(({ id, brick }) => nodes.every((node) => node.id !== id || node.brick === brick))
-  const template = versions.find((version) => version && hasSameBricks(version))
   const parameters = template?.meta.parameters
-  if (!template || !parameters) return graph
+  if (!template || !parameters || !hasSameBricks(template)) return graph
   const synced = syncParameters(template, withReusables(graph, { parameters }))
   // If settings that share a parameter were given different values, the parameter would overwrite one of them.
   const keepsSettings = parameters

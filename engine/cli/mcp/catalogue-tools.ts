@@ -10,7 +10,7 @@ import { findBrickByRef } from '../../workflow/compile/brick-ref'
 import { newestBrick } from '../../workflow/compile/catalogue'
 import { brickOfFile } from '../../workflow/graph/custom/brick-file'
 import { isCustom } from '../../workflow/graph/custom/definitions'
-import { type BrickDefinition, type Graph, NEWEST_GRAPH_FORMAT, parameterSchema } from '../../workflow/graph/graph'
+import { type BrickDefinition, type Graph, parameterSchema } from '../../workflow/graph/graph'
 import { applyParameters, withParameters } from '../../workflow/graph/parameters/apply-parameters'
 import { parseGraph } from '../../workflow/graph/parse-graph'
 import { ROWS } from '../../workflow/graph/rows'
@@ -96,7 +96,7 @@ function shippedFolder(): string {
 }
 
 async function customBricks(installation: Installation | undefined): Promise<BrickDefinition[]> {
-  const { bricks = [] } = (await installation?.client.listCustomBricks({ query: { maxFormat: NEWEST_GRAPH_FORMAT } })) ?? {}
+  const { bricks = [] } = (await installation?.client.listCustomBricks()) ?? {}
   return bricks.flatMap(({ file }) => brickOfFile(unwrap(parseGraph(file))) ?? [])
 }
 

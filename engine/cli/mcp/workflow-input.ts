@@ -6,7 +6,7 @@ import { newestBrick } from '../../workflow/compile/catalogue'
 import { adoptDefinitions } from '../../workflow/graph/custom/adopt'
 import { isCustom } from '../../workflow/graph/custom/definitions'
 import { describeFileIssue } from '../../workflow/graph/describe-file-issue'
-import { GRAPH_FORMAT, type Graph, NEWEST_GRAPH_FORMAT } from '../../workflow/graph/graph'
+import { GRAPH_FORMAT, type Graph } from '../../workflow/graph/graph'
 import { parseGraph, parseGraphText } from '../../workflow/graph/parse-graph'
 import type { Installation } from './installation'
 
@@ -63,7 +63,7 @@ export async function completeWorkflow(value: unknown, installation: Installatio
   const embedded = (brick: string) => given.meta.definitions?.toSorted((a, b) => b.version - a.version).find(({ id }) => id === brick)
   const library =
     installation && given.nodes.some((node) => isCustom(node) && !embedded(node.brick))
-      ? (await installation.client.listCustomBricks({ query: { maxFormat: NEWEST_GRAPH_FORMAT } })).bricks
+      ? (await installation.client.listCustomBricks()).bricks
       : []
   let graph = given
   const positions = layOutInColumns(given)

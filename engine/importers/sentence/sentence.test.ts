@@ -140,7 +140,7 @@ describe('a sentence that leaves doubt', () => {
     ['slack if it is over 100 degrees in Phoenix', 'unit'],
     ['slack if wrapped sol is over 300', 'words'],
   ])('“%s” stands, with a question beside it', (text, id) => {
-    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/1' }, questions: [{ id }] })
+    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/4' }, questions: [{ id }] })
   })
 
   it('takes typed answers', () => {

@@ -68,7 +68,7 @@ describe('a wording', () => {
     ['slack when SOL changes by 50 cents', []],
     ['slack when the price of chainlink is above 20', []],
   ])('“%s” gives a graph and asks about %j', (text, ids) => {
-    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/1' }, questions: ids.map((id) => ({ id })) })
+    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/4' }, questions: ids.map((id) => ({ id })) })
   })
 })
 
@@ -90,7 +90,7 @@ describe('an unknown word', () => {
     ['write ETH hourly for my vault', '“vault”'],
   ])('is shown as ignored in “%s”', (text, ignored) => {
     const { graph, questions, chips } = draft(text)
-    expect([graph?.format, questions, chips.at(-1)?.label]).toEqual(['phat.graph/1', [], `ignore ${ignored}`])
+    expect([graph?.format, questions, chips.at(-1)?.label]).toEqual(['phat.graph/4', [], `ignore ${ignored}`])
   })
 
   it.each([
@@ -100,7 +100,7 @@ describe('an unknown word', () => {
     'suppress slack alerts when ETH is below 2000',
     'slack me fortnightly if ETH is below 2000',
   ])('is asked about where it could change the meaning: “%s”', (text) => {
-    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/1' }, questions: [{ id: 'words' }] })
+    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/4' }, questions: [{ id: 'words' }] })
   })
 })
 

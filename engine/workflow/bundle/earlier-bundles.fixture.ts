@@ -2,8 +2,8 @@
 import { bricks } from '../../../bricks'
 import { catalogueOf } from '../compile/catalogue'
 import { compile } from '../compile/compile'
+import { upgradeGraph } from '../compile/upgrade-graph'
 import { graphSchema } from '../graph/graph'
-import { applyUpgrades, upgradeFixOf } from '../graph/upgrade'
 import recorded from './earlier-bundles.json'
 import { makeBundle, readBundle } from './make-bundle'
 
@@ -15,8 +15,7 @@ export const earlierBundle = (name: Name) => readBundle(recorded[name].bundle)
 /** Compiles the graph as its owner does, after confirming its changed bricks. */
 export function todaysBundle(name: Name) {
   const [graph, catalogue] = [earlierGraph(name), catalogueOf(bricks)]
-  const upgrades = compile(graph, catalogue).diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? [])
-  const { compiled, diagnostics } = compile(applyUpgrades(graph, upgrades), catalogue)
+  const { compiled, diagnostics } = compile(upgradeGraph(graph, catalogue), catalogue)
   if (!compiled) throw new Error(diagnostics[0]?.message)
   return makeBundle(compiled)
 }

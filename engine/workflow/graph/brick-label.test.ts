@@ -7,14 +7,17 @@ import { compile } from '../compile/compile'
 import { brickLabel, toBrickName } from './brick-label'
 import { packBrick, proposePorts } from './custom/pack'
 import { unpackBrick } from './custom/unpack'
-import { type Graph, graphSchema, withOldestFormat } from './graph'
+import { type Graph, graphSchema } from './graph'
 import { parseGraph } from './parse-graph'
 import { decodeShare, encodeShare } from './share'
 
 const catalogue = catalogueOf(bricks)
 const plain = graphSchema.parse(example)
-const withName = (name: string): Graph =>
-  withOldestFormat({ ...plain, nodes: plain.nodes.map((node) => (node.brick === 'median' ? { ...node, name } : node)) })
+const withName = (name: string): Graph => ({
+  ...plain,
+  format: 'phat.graph/4',
+  nodes: plain.nodes.map((node) => (node.brick === 'median' ? { ...node, name } : node)),
+})
 const named = withName('Rainfall')
 
 function bundleIdOf(graph: Graph): string {
@@ -29,9 +32,7 @@ test('a brick is called by its name, or else by its title', () => {
   expect(brickLabel({ brick: 'gone' }, undefined)).toBe('gone')
 })
 
-test('a name changes the format, and not the bundle id', () => {
-  expect([plain.format, named.format]).toEqual(['phat.graph/1', 'phat.graph/4'])
-  expect(withOldestFormat({ ...named, nodes: plain.nodes })).toEqual(plain)
+test('a name does not change the bundle id', () => {
   expect(bundleIdOf(named)).toBe(bundleIdOf(plain))
 })
 
@@ -46,7 +47,6 @@ test('a custom brick keeps the names of the bricks inside it', () => {
   const header = { id: 'custom:agreed', version: 1, name: 'Agreed', icon: '', help: '' }
   const packed = packBrick(named, ids, { ...header, ...proposePorts(named, ids, compile(named, catalogue).nodes) })
   if (!packed.ok) throw new Error(packed.diagnostics[0]?.message)
-  expect(packed.graph.format).toBe('phat.graph/4')
   const unpacked = unpackBrick(packed.graph, packed.node)
   expect(unpacked.ok && unpacked.graph.nodes.flatMap(({ name }) => name ?? [])).toEqual(['Rainfall'])
 })

@@ -1,18 +1,10 @@
 import * as z from 'zod'
 import { CHAIN_ID, chainIdError } from '../../../bricks/kit/chains/chain-id'
 
-/** The format of a graph without parameters and custom bricks, which every release reads. */
-export const GRAPH_FORMAT = 'phat.graph/1'
-/** The format of a graph with parameters or custom bricks. Releases that lack them refuse it, and ask for an upgrade. */
-export const GRAPH_FORMAT_2 = 'phat.graph/2'
-/** The format of a graph with a custom brick that is repeated for the rows of a table. */
-const GRAPH_FORMAT_3 = 'phat.graph/3'
-/** The format of a graph in which a brick has a name, or a question that is still open. */
-const GRAPH_FORMAT_4 = 'phat.graph/4'
-/** The formats that this release reads, oldest first. */
-export const GRAPH_FORMATS = [GRAPH_FORMAT, GRAPH_FORMAT_2, GRAPH_FORMAT_3, GRAPH_FORMAT_4] as const
-/** The newest format that this release reads. */
-export const NEWEST_GRAPH_FORMAT = GRAPH_FORMAT_4
+/** The format in which graphs are written. */
+export const GRAPH_FORMAT = 'phat.graph/4'
+/** The formats that are read, oldest first. Each has only added fields, so one schema reads them all as today’s. */
+export const GRAPH_FORMATS = ['phat.graph/1', 'phat.graph/2', 'phat.graph/3', GRAPH_FORMAT] as const
 /** The most bricks a graph may hold. */
 export const MAX_NODES = 2000
 /** The most bytes a graph file may have. */
@@ -26,7 +18,7 @@ const brickName = z
   .string()
   .max(MAX_BRICK_NAME_LENGTH)
   .regex(new RegExp(`^(?=.*\\S)[^${NOT_IN_BRICK_NAME}]+$`), 'Use one line of text that is not blank.')
-  .meta({ description: 'Shown instead of the brick’s title. Never part of a bundle. A graph with a name has the format phat.graph/4.' })
+  .meta({ description: 'Shown instead of the brick’s title. Never part of a bundle.' })
 
 const nodeId = z
   .string()
@@ -163,7 +155,7 @@ export const definitionSchema = z.strictObject({
 
 /** A graph file. Unknown keys are refused, so that nothing is silently lost. */
 export const graphSchema = z.strictObject({
-  format: z.literal(GRAPH_FORMATS),
+  format: z.literal(GRAPH_FORMATS).overwrite(() => GRAPH_FORMAT),
   name: z.string().max(120),
   nodes: z.array(graphNodeSchema).max(MAX_NODES),
   wires: z.array(wireSchema).max(4 * MAX_NODES),
@@ -217,13 +209,12 @@ export const emptyGraph = (name = 'Untitled'): Graph => ({
   meta: { summary: '', tags: [], targets: {} },
 })
 
-/** Returns a graph that is safe to share. Pins and confirmed responses are removed, because they may have been fetched with a secret. */
-export function withoutPins({ meta: { pins: _pins, samples: _samples, unanswered, ...meta }, ...graph }: Graph): Graph {
-  // The editor’s open questions are for the author alone.
-  return unanswered ? withOldestFormat({ ...graph, meta }) : { ...graph, meta }
+/** Returns a graph that is safe to share. Pins and confirmed responses may have been fetched with a secret, and open questions are for the author. */
+export function withoutPins({ meta: { pins: _pins, samples: _samples, unanswered: _unanswered, ...meta }, ...graph }: Graph): Graph {
+  return { ...graph, meta }
 }
 
-/** Sets a graph’s parameters and definitions, and its format to the oldest that can hold them. Empty lists are left out. */
+/** Sets a graph’s parameters and definitions. Empty lists are left out. */
 export function withReusables(
   graph: Graph,
   {
@@ -232,21 +223,8 @@ export function withReusables(
   }: Pick<Graph['meta'], 'parameters' | 'definitions'> = {},
 ): Graph {
   const { parameters: _parameters, definitions: _definitions, ...meta } = graph.meta
-  return withOldestFormat({
+  return {
     ...graph,
     meta: { ...meta, ...(parameters.length > 0 ? { parameters } : {}), ...(definitions.length > 0 ? { definitions } : {}) },
-  })
-}
-
-/** Sets a graph’s format to the oldest that can hold it. Returns the same graph if it has that format. */
-export function withOldestFormat(graph: Graph): Graph {
-  const format = oldestFormatOf(graph)
-  return format === graph.format ? graph : { ...graph, format }
-}
-
-function oldestFormatOf({ nodes, meta: { parameters = [], definitions = [], unanswered } }: Graph): Graph['format'] {
-  const hasName = ({ name }: GraphNode) => name !== undefined
-  if (unanswered || nodes.some(hasName) || definitions.some((definition) => definition.nodes.some(hasName))) return GRAPH_FORMAT_4
-  if (definitions.some(({ repeat }) => repeat)) return GRAPH_FORMAT_3
-  return parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT
+  }
 }

@@ -1,16 +1,7 @@
 import { Fault, readPlainJson, TextFault, type TextPosition, textOfBytes } from '../../../bricks/kit'
 import { describeFileIssue } from './describe-file-issue'
 import type { Diagnostic } from './diagnostic'
-import {
-  GRAPH_FORMAT,
-  GRAPH_FORMATS,
-  type Graph,
-  graphSchema,
-  MAX_GRAPH_BYTES,
-  MAX_NODES,
-  NEWEST_GRAPH_FORMAT,
-  withReusables,
-} from './graph'
+import { GRAPH_FORMAT, GRAPH_FORMATS, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES, withReusables } from './graph'
 import { looksLikeJob } from './looks-like-job'
 
 /** A parsed graph, or why the input is not one. `warnings` list what was lost in parsing, and `place` is the position of a syntax error. */
@@ -79,7 +70,7 @@ export function parseGraph(value: unknown): ParsedGraph {
   if (!GRAPH_FORMATS.some((known) => known === format))
     return refuse(
       'newer_format',
-      `The workflow file has format ${format}, but this version reads ${GRAPH_FORMAT} to ${NEWEST_GRAPH_FORMAT}. Upgrade Phat Bricks.`,
+      `The workflow file has format ${format}, but this version reads ${GRAPH_FORMATS[0]} to ${GRAPH_FORMAT}. Upgrade Phat Bricks.`,
     )
   const nodes = 'nodes' in Object(value) ? (value as { nodes: unknown }).nodes : undefined
   if (Array.isArray(nodes) && nodes.length > MAX_NODES)

@@ -30,7 +30,7 @@ const compactSchema = z.tuple([
  * Pinned values are left out, because they may have been fetched with a secret. Returns undefined if the payload is longer than `maxChars`.
  */
 export function encodeShare(graph: Graph, maxChars = MAX_SHARE_CHARS): string | undefined {
-  const payload = versionOf(graph.format) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
+  const payload = versionOf(GRAPH_FORMAT) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
   return payload.length <= maxChars ? payload : undefined
 }
 

@@ -3,7 +3,7 @@ import type { Graph, GraphNode } from './graph'
 import { INPUT_VALUES } from './input-values'
 
 /** A fix that moves a brick to a newer version. */
-export type UpgradeFix = Extract<Fix, { kind: 'upgrade-node' }>
+type UpgradeFix = Extract<Fix, { kind: 'upgrade-node' }>
 
 /** Returns the fix of a diagnostic that upgrades a brick to a newer version, if it has one. */
 export const upgradeFixOf = (diagnostic: Diagnostic): UpgradeFix | undefined =>

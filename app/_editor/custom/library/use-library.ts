@@ -1,10 +1,10 @@
 'use client'
-import { type Graph, NEWEST_GRAPH_FORMAT } from '@/engine/core'
+import type { Graph } from '@/engine/core'
 import { callApi, routes } from '../../../_client/api'
 import { refreshQueries, useQuery } from '../../../_client/use-query'
 
 /** Reads the library: the newest version of each of the team’s custom bricks, and the shipped ones. */
-export const useLibrary = () => useQuery(routes.listCustomBricks, { query: { maxFormat: NEWEST_GRAPH_FORMAT } })
+export const useLibrary = () => useQuery(routes.listCustomBricks, {})
 
 /** Stores a brick file in the library. @throws {ProblemError} */
 export async function addToLibrary(file: Graph): Promise<void> {

@@ -6,8 +6,7 @@ import { cx } from '@/app/_ui/cx'
 import { Badge } from '@/app/_ui/display/badge'
 import { docsHref } from '@/app/_ui/docs-href'
 import { type Consequence, consequenceKey } from '@/engine/analysis/consequences'
-import { applyUpgrades, type Graph, HARM_TITLES, HARMS, isSevere } from '@/engine/core'
-import { preserveParameterBindings } from '../../edit/preserve-parameter-bindings'
+import { type Graph, HARM_TITLES, HARMS, isSevere } from '@/engine/core'
 import { SafeFileFix } from '../safe/lazy'
 import { CarryStateButton } from '../sections/carry-state-button'
 import { Folded } from '../sections/folded'
@@ -161,18 +160,6 @@ function Fix({ fix, graph, onEdit, change }: Editing & { fix: Consequence['fix']
           {substrateTexts.setValidity(fix.minutes)}
         </Button>
       )
-    case 'upgrade-node': {
-      const upgrade = () => onEdit?.(preserveParameterBindings(graph, { graph: applyUpgrades(graph, [fix]) }).graph)
-      return (
-        onEdit && (
-          <div className="mt-1.5">
-            <Button size="sm" onClick={upgrade}>
-              {fix.title}
-            </Button>
-          </div>
-        )
-      )
-    }
     case 'secrets':
       return (
         <TextLink href="/settings" target="_blank">

@@ -1,7 +1,7 @@
 import type { DeploymentWarning, Quote } from '@/app/_schemas'
 import { splitByFamily } from '@/bricks/kit/chains/chain-id'
 import { type Consequence, catalogue, isConsequenceCode, sharedTexts, splitFirstSentence } from '@/engine/analysis/consequences'
-import { type Diagnostic, type Graph, harmOf, upgradeFixOf } from '@/engine/core'
+import { type Diagnostic, type Graph, harmOf } from '@/engine/core'
 import { brickTitle } from '../brick-title'
 import type { OfferedChain } from '../chain-terms'
 import type { DeployForm } from '../deploy-form'
@@ -20,15 +20,8 @@ function fromMessage(code: string, message: string): Consequence {
 
 /** The compiler’s warnings, each with the brick that it is about. */
 export const listDiagnostics = (graph: Graph, diagnostics: readonly Diagnostic[]): Consequence[] =>
-  diagnostics.map((diagnostic) => {
-    const { node, inside, code, message } = diagnostic
+  diagnostics.map(({ node, inside, code, message }) => {
     const consequence = fromMessage(code, message)
-    // A value that differs from the entered one must be accepted, so it is never folded away.
-    if (code === 'value_misread') {
-      consequence.confirmation = texts.confirmRisk
-      const upgrade = inside ? undefined : upgradeFixOf(diagnostic)
-      if (upgrade) consequence.fix = upgrade
-    }
     const title = brickTitle(graph, catalogue, inside?.node ?? node)
     return title === undefined ? consequence : { ...consequence, result: `${title}: ${consequence.result}` }
   })

@@ -6,6 +6,7 @@ import { Button } from '@/app/_ui/controls/button'
 import { Badge } from '@/app/_ui/display/badge'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
 import type { Consequence } from '@/engine/analysis/consequences'
+import type { Graph } from '@/engine/core'
 import type { StressState } from '../../stress/use-stress-test'
 import { needsAttention } from '../advanced/fold'
 import type { LastDryRun } from '../checks/dry-run-check'
@@ -14,14 +15,15 @@ import { deployTexts } from '../texts'
 import type { StepId } from './answers'
 import { listTrials } from './close-trial'
 import { isGrave, listRisks } from './list-risks'
-import { OutdatedBricks, type OutdatedBricksProps } from './outdated-bricks'
 import { RiskList } from './risk-list'
 import type { StepProps } from './step-form'
 import { goLiveTexts as texts } from './texts'
 import { TrialOffer } from './trial-offer'
 import { useSteps } from './use-steps'
 
-interface ReviewSheetProps extends Pick<StepProps, 'goLive' | 'deploying' | 'context'>, OutdatedBricksProps {
+interface ReviewSheetProps extends Pick<StepProps, 'goLive' | 'deploying' | 'context'> {
+  graph: Graph
+  onEdit: ((graph: Graph) => void) | undefined
   name: string
   /** What it shares with an ordinary deploy sheet, such as the cost, the text to sign and the button. */
   frame: Omit<ComponentProps<typeof Sheet>, 'title' | 'badge' | 'facts'>
@@ -75,7 +77,6 @@ export function ReviewSheet(props: ReviewSheetProps) {
             {props.error}
             <SheetSection title={isDone ? consequenceTexts.signedTitle : consequenceTexts.title} hint={back}>
               <div className="flex flex-col gap-2 text-xs [overflow-wrap:anywhere]">
-                {!isDone && <OutdatedBricks {...props} />}
                 {risks.length > 0 && <RiskList risks={risks} form={form} change={change} graph={graph} onEdit={onEdit} onStep={onStep} />}
                 {risks.length === 0 && <p className="text-ink-2">{texts.review.noRisks}</p>}
                 {isStressing && <p className="text-ink-3">{consequenceTexts.stillChecking(true, false)}</p>}

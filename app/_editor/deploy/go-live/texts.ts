@@ -51,11 +51,6 @@ export const goLiveTexts = {
   },
   alreadyLive: (chain: string) => `This workflow already has a deployment on ${chain}. Signing creates a second one, which also writes.`,
   openExisting: 'Open it',
-  outdated: {
-    text: 'Some bricks have a newer version, which may resolve the warnings below.',
-    action: 'Upgrade them',
-    failed: 'The bricks were not upgraded',
-  },
   owner: {
     question: 'Which account owns the deployment?',
     why: 'Its key signs every change. A Polkadot wallet or an Ethereum wallet will do.',

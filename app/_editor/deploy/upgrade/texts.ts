@@ -1,4 +1,4 @@
-/** Texts about ranges that an upgrade of bricks can loosen. */
+/** Texts about ranges that the owner can loosen. */
 export const rangeTexts = {
   lead: 'A range can refuse a real move.',
   holds: 'These ranges hold even if all sources agree.',

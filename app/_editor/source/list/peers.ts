@@ -142,7 +142,7 @@ export function findSpread(amount: string, guards: Guards, { quotes, spread, can
   return canSetSpread ? proposeAbsoluteSpread([amount, ...quotes.map((quote) => quote.amount)], guards, spread) : undefined
 }
 
-/** Returns 1 divided by an amount, if that is what the other sources give. Version 1 of Sources cannot invert. */
+/** Returns 1 divided by an amount, if that is what the other sources give. */
 export function findInverse(amount: string, { quotes, spread }: Peers): string | undefined {
   const others = quotes.map(({ name, amount: value }) => ({ name, value }))
   return describeInverse({ name: '', value: amount }, others, spread) ? inverseOf(amount) : undefined

@@ -16,6 +16,7 @@ import { applyAlertFix } from '../fixed-terms'
 import { clipWords } from '../notices/clip-words'
 import { MAX_ACTION_WORDS } from '../notices/notice'
 import { TabLink, type TabName } from '../tabs/tab-link'
+import { UpgradeBricksButton } from '../upgrade-bricks-button'
 import { findingTexts } from './texts'
 
 const rare = { rare: true }
@@ -74,6 +75,8 @@ const safe =
     button: <DialogButton label={label} dialog={(close) => <SafeDialog id={deployment.id} onClose={close} />} />,
   })
 
+const upgradeBricks: ActionOf = (_, { deployment }) =>
+  deployment.role === 'viewer' ? undefined : { button: <UpgradeBricksButton deployment={deployment} /> }
 const admin: ActionOf = (_, { isAdmin }) => link(texts.admin, isAdmin && '/operator')
 const chainPage: ActionOf = ({ chain }) => link(texts.chain, chain && `/chain?id=${chain}`)
 const edit: ActionOf = (_, { deployment }) => link(texts.edit, editorHrefOf(deployment))
@@ -154,8 +157,8 @@ const ACTIONS: Readonly<Record<string, ActionOf>> = {
   run_stuck: run,
   effect_retrying: run,
   events_skipped: run,
-  bricks_held: edit,
-  bricks_changed: edit,
+  bricks_held: upgradeBricks,
+  bricks_changed: upgradeBricks,
   workflow_outdated: edit,
   source_gone: edit,
   sources_apart: edit,

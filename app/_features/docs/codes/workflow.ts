@@ -90,7 +90,7 @@ export const workflowCodes: CodeGroup = {
     newer_format: {
       title: 'The file is from a newer version',
       cause: 'This installation does not support the file’s format version, and could misread it.',
-      remedy: 'Upgrade this installation, or ask the sender for an export in the format phat.graph/1.',
+      remedy: 'Upgrade this installation.',
     },
     too_large: {
       title: 'The workflow is too large',

@@ -5,7 +5,7 @@ import { newestBrick } from '../../../workflow/compile/resolve'
 import { locateFix } from '../../../workflow/graph/custom/locate'
 import { proposeAwaitedRange, proposeRange } from '../../../workflow/source/propose-guards'
 import { type Case, PLAUSIBLE, type Target } from '../cases'
-import { isEqual, isInRange } from '../compare'
+import { isEqual } from '../compare'
 import { createJudge, type Judge } from '../judge'
 import { tryTrueEvents } from '../moves/true-events'
 import type { Guard } from '../result'
@@ -19,7 +19,6 @@ import { listedAgeCandidates, listedRangeCandidates } from './listed-source'
 import { maxAgeCandidates } from './max-age'
 import { rowTimeCandidates } from './row-time'
 import { secondSourceCandidates } from './second-source'
-import { upgradeCandidates } from './upgrade'
 
 /** Compiling a candidate costs about as much as this many runs. */
 const COMPILE_COST = 5
@@ -34,7 +33,6 @@ const allowsRange = (testCase: Case): boolean => !isAboutAge(testCase) && testCa
 
 /** The kinds of guard in the order of preference, each with the cases that it is meant for. */
 const TIERS: { appliesTo(testCase: Case): boolean; candidates(target: Target, context: GuardContext): Candidate[] }[] = [
-  { appliesTo: () => true, candidates: upgradeCandidates },
   { appliesTo: (testCase) => !isAboutAge(testCase), candidates: comparisonCandidates },
   { appliesTo: isAboutAge, candidates: listedAgeCandidates },
   { appliesTo: allowsAgeGuard, candidates: confirmedTimeCandidates },
@@ -103,9 +101,7 @@ async function judgeWith(candidate: Candidate, context: GuardContext, writtenBef
   const guarded = await run({ down: [] })
   if (refusesCleanRun)
     return Object.values(guarded.traces).some(({ fault }) => fault?.code === 'stale_value') ? createJudge(run, clean, targets) : undefined
-  // A newer version may leave out a doubtful source, which moves a median slightly.
-  const isUnchanged = isEqual(guarded, clean) || (kind === 'upgrade' && isInRange(guarded, clean, []))
-  if (guarded.failure !== undefined || !isUnchanged) return undefined
+  if (guarded.failure !== undefined || !isEqual(guarded, clean)) return undefined
   const required = kind === 'max-age' ? [] : await writtenBefore()
   const written = required.length > 0 ? await writtenMoves(runner, context) : []
   return required.every((move) => written.includes(move)) ? createJudge(run, guarded, targets) : undefined

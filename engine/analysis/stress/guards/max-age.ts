@@ -7,7 +7,6 @@ import type { Target } from '../cases'
 import { jsonLayout } from '../reply/json-layout'
 import { type FieldTime, timestampsIn } from '../reply/timestamps'
 import { type Candidate, type GuardContext, insertion, replacement, wiresAfter } from './candidate'
-import { upgradeOf } from './upgrade'
 
 const HOUR_MS = 3_600_000
 
@@ -59,7 +58,7 @@ function settingCandidates({ source, replies }: Target, { graph, stressContext }
     typeof entry === 'object' && entry !== null && !Array.isArray(entry) && entry.url === url
   return graph.nodes.flatMap((node) => {
     if (!source.nodes.includes(node.id)) return []
-    const { version, config } = upgradeOf(node, stressContext.catalogue) ?? node
+    const { version, config } = node
     const [name, entries] = Object.entries(config).find(([, value]) => Array.isArray(value) && value.some(isSource)) ?? []
     if (name === undefined || !Array.isArray(entries)) return []
     return newestPerField(replies[0]?.times ?? []).map((time) => {

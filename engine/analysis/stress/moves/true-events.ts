@@ -216,6 +216,6 @@ function remedyFor({ kind, code, reason, remedy, crashRemedy }: Blocker, provide
   if (crashRemedy) return crashRemedy
   if (providers < 3) return 'Add an independent source. Two that differ cannot outvote each other, and one cannot be compared.'
   return code === 'sources_disagree'
-    ? 'Add an independent source, upgrade the brick if it has a newer version, or raise its “Spread limit”.'
-    : 'Upgrade the brick if it has a newer version, add an independent source, or lower “Min sources”.'
+    ? 'Add an independent source, or raise its “Spread limit”.'
+    : 'Add an independent source, or lower “Min sources”.'
 }

@@ -4,6 +4,8 @@ import { MAX_NAME_LENGTH, MAX_SOURCES } from '../../../../bricks/kit/sources/lim
 import { loadWholeCatalogue } from '../../../host/start/load-catalogue'
 import { replayExchanges } from '../../../protocol/observe/exchanges'
 import { withSources } from '../../../sdk/run/sources'
+import { migrateGraph } from '../../../workflow/compile/migrate-graph'
+import { isOutdated } from '../../../workflow/compile/migrate-nodes'
 import type { Graph } from '../../../workflow/graph/graph'
 import { type Command, UsageError, wholeNumber } from '../../command'
 import { confirmContractAgain } from '../../confirm/address/confirm-again'
@@ -156,7 +158,16 @@ function checkArguments({ values: all, sources }: Arguments, workflow: string | 
 
 async function loadGraph(file: string): Promise<Graph> {
   const parsed = await loadWorkflow(file)
-  if (parsed.ok) return parsed.graph
+  if (parsed.ok) {
+    const catalogue = await loadWholeCatalogue()
+    const graph = migrateGraph(parsed.graph, catalogue)
+    // Confirming writes today’s settings, which a brick of an earlier version would read with another meaning.
+    const outdated = graph.nodes.find((node) => isOutdated(node, catalogue) && !node.disabled)
+    if (!outdated) return graph
+    throw new Fault('brick_changed', `${file}: “${outdated.id}” has an earlier version.`, {
+      remedy: 'Run “phat upgrade” on the file first.',
+    })
+  }
   const [first] = parsed.diagnostics
   throw new Fault(first?.code ?? 'bad_graph', `${file}: ${first?.message}`, { remedy: '“phat compile” lists the file’s errors.' })
 }

@@ -262,5 +262,5 @@ const checkIgnoredInputs = (node: GraphNode, { inputs }: BrickDefinition): Diagn
     const [path, value] = [`${INPUT_VALUES}.${name}`, inputTextOf(raw)]
     const message = `A custom brick ignores ${truncate(value, 100)} at “${name}”, because it is not text, and uses the input’s default instead.`
     const fix = { kind: 'set-config', title: 'Write it as text', node: node.id, path, value } as const
-    return { severity: 'warning', code: 'value_misread', node: node.id, path, message, fix }
+    return { severity: 'warning', code: 'parameter_mismatch', node: node.id, path, message, fix }
   })

@@ -12,7 +12,8 @@ import type { Instance } from './inline'
 export function locateDiagnostic(expansion: Expansion, diagnostic: Diagnostic): Diagnostic {
   const { node, port, path, fix, choices, ...rest } = diagnostic
   const around = node === undefined ? [] : instancesAround(expansion, node)
-  const located = fix && locateFix(expansion, fix)
+  // The upgrade of a changed brick is the only fix that edits a definition.
+  const located = fix && (rest.code === 'brick_changed' ? fix : locateFix(expansion, fix))
   const kept = choices?.flatMap((choice) => locateFix(expansion, choice) ?? []) ?? []
   const fixes = { ...(located ? { fix: located } : {}), ...(kept.length > 0 ? { choices: kept } : {}) }
   const place = { ...(port === undefined ? {} : { port }), ...(path === undefined ? {} : { path }) }
@@ -20,14 +21,13 @@ export function locateDiagnostic(expansion: Expansion, diagnostic: Diagnostic): 
   if (node === undefined || !outer) return { ...rest, ...(node === undefined ? {} : { node }), ...place, ...fixes }
   const input = port === undefined ? undefined : outerInput(expansion, { node, port })
   const setting = path === undefined ? undefined : outerSetting(expansion, node, path)
-  const advice = rest.code === 'value_misread' && !located ? ' Edit the custom brick, and upgrade this brick there.' : ''
   return {
     ...rest,
     node: outer.node.id,
     ...(input ? { port: input.port } : {}),
     ...(setting ? { path: setting.path } : {}),
     inside: { node, ...place },
-    message: `${rest.message}${advice} (At ${node}, inside ${around.map((one) => `“${instanceName(expansion, one)}”`).join(' → ')}.)`,
+    message: `${rest.message} (At ${node}, inside ${around.map((one) => `“${instanceName(expansion, one)}”`).join(' → ')}.)`,
     ...fixes,
   }
 }

@@ -25,13 +25,7 @@ function tableOf(rows: Json, shared: GraphNode['config'] = {}, id = 'feeds'): Gr
 }
 const problemsOf = (graph: Graph) => compile(graph, catalogue).diagnostics.filter(({ node }) => node === 'feeds')
 
-it('Price feeds has a Jump limit only in rows with a max jump, and otherwise keeps its released bundle', () => {
-  const released = { 'price-oracle': { version: 4 }, median: { config: { maxDispersion: '2', optional: true } }, deviation: { version: 2 } }
-  const definitions = (template.meta.definitions ?? []).map((definition) => ({
-    ...definition,
-    nodes: definition.nodes.map((node) => ({ ...node, ...released[node.brick] })),
-  }))
-  expect(bundleIdOf(withReusables(template, { definitions }))).toBe('bafkreicspt7pfr2gvxou2zhvcfukb3bopdn4omd46k57vvoio3wgn7fy5m')
+it('Price feeds has a Jump limit only in rows with a max jump', () => {
   const rows = [{ pair: 'BTC/USD', maxJump: '5' }, ...pairs('ETH')]
   const limitsOf = (graph: Graph) =>
     expandGraph(graph).graph.nodes.flatMap((node) => (node.brick === 'jump-limit' && !node.disabled ? node.config.percent : []))
@@ -136,7 +130,7 @@ it('keeps the bundle when a table is reordered, shared, packed, unpacked or rebu
   const rows = [...pairs('ETH'), { pair: 'BTC/USD', threshold: '2' }]
   const graph = tableOf(rows, { threshold: '1' })
   const link = encodeShare(graph, 10_000) ?? ''
-  expect([graph.format, link.slice(0, 3)]).toEqual(['phat.graph/3', 'v3.'])
+  expect(link.slice(0, 3)).toBe('v4.')
   const unpacked = unwrap(unpackBrick(graph, 'feeds'))
   expect(unpacked.nodes).toEqual(['feeds-ETH_USD', 'feeds-BTC_USD'])
   expect(expandGraph(unpacked.graph).diagnostics).toEqual([])

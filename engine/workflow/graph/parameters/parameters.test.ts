@@ -144,7 +144,7 @@ describe('editing', () => {
     )
     expect(configOf(after, 'feed').description).toBe('Bitcoin')
     expect(parameterAt(after, { node: 'feed', path: ['description'] })).toBeUndefined()
-    expect(syncParameters(after, { ...after, nodes: [] })).toMatchObject({ format: 'phat.graph/1' })
+    expect(syncParameters(after, { ...after, nodes: [] }).meta.parameters).toBeUndefined()
   })
 
   it('renames a parameter in the texts of others, and leaves its value when it is removed', () => {

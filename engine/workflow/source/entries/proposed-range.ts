@@ -47,7 +47,7 @@ export function placeProposedRange(graph: Graph, id: string): Graph {
   return node ? place(graph, node, confirmedSettings(graph, node)) : graph
 }
 
-/** Places the ranges that an upgrade has loosened. Returns undefined if a single provider’s range cannot become a hold. */
+/** Places the ranges that the owner has loosened. Returns undefined if a single provider’s range cannot become a hold. */
 export function placeLoosenedRange(graph: Graph, id: string): Graph | undefined {
   const placed = placeProposedRange(graph, id)
   const settings = placed.nodes.find((node) => node.id === id)?.config ?? {}

@@ -10,14 +10,14 @@ interface RangeQuestion {
   answer(nodes: string[] | null): void
 }
 
-/** Returns a function that upgrades a workflow’s bricks, or gives null if the user cancels, and the dialog in which it asks about ranges. */
-export function useUpgradeBricks() {
+/** Returns a function that loosens a workflow’s ranges, or gives null if the user cancels, and the dialog in which it asks which. */
+export function useLoosenRanges() {
   const [question, setQuestion] = useState<RangeQuestion>()
-  async function upgrade(graph: Graph) {
-    const { upgradeBricks } = await import('./upgrade-bricks')
-    return upgradeBricks(graph, (ranges) => new Promise((answer) => setQuestion({ ranges, answer }))).finally(() => setQuestion(undefined))
+  async function loosen(graph: Graph) {
+    const { loosenRanges } = await import('./loosen-ranges')
+    return loosenRanges(graph, (ranges) => new Promise((answer) => setQuestion({ ranges, answer }))).finally(() => setQuestion(undefined))
   }
-  return { upgrade, dialog: question && <RangeDialog {...question} /> }
+  return { loosen, dialog: question && <RangeDialog {...question} /> }
 }
 
 function RangeDialog({ ranges, answer }: RangeQuestion) {
