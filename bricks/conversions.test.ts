@@ -78,23 +78,22 @@ describe('a JSON number that leaves the workflow', () => {
 
   async function write(brick: Brick, config: Record<string, unknown>, inputs: Record<string, Value>) {
     const { http, asked } = fakeHttp(() => ({ body: '{"data":{}}' }))
-    const { outputs, reasons } = await runBrick(brick, { config, inputs, http })
+    const { outputs } = await runBrick(brick, { config, inputs, http })
     const parsed = brick.config.parse(config)
     const sent = brick.effect?.answer?.of(parsed, inputs).body ?? brick.effect?.describe({ config: parsed, inputs }).content
-    return { text: sent ?? asked[0]?.body ?? outputs.value, warns: reasons.some((reason) => reason.includes(`${AMOUNT} as “1.5e+21”`)) }
+    return sent ?? asked[0]?.body ?? outputs.value
   }
 
-  it.each<[string, Brick, Record<string, unknown>, Record<string, Value>, boolean]>([
-    ['Text template', textTemplate, template('/swap/{{a}}'), { a: 1.5e21 }, true],
-    ['Text template as JSON', textTemplate, template('{{a:json}}'), { a: { b: [1.5e21] } }, false],
-    ['Notify', notify, { url, message: 'Sent {{a}}' }, { a: 1.5e21 }, true],
-    ['HTTP send as a form', httpSend, form, { body: { a: 1.5e21 } }, true],
-    ['HTTP send as JSON', httpSend, { url }, { body: { a: 1.5e21 } }, false],
-    ['Respond', respond, {}, { body: { a: 1.5e21 } }, false],
-    ['GraphQL', graphql, { url, query: '{ a }' }, { variables: { a: 1.5e21 } }, false],
-  ])('keeps its digits in %s, whose last version respells it', async (_, brick, config, inputs, warns) => {
-    expect(await write(brick, config, inputs)).toEqual({ text: expect.stringContaining(AMOUNT), warns: false })
-    expect(await write(brick.earlier?.at(-1) ?? brick, config, inputs)).toEqual({ text: expect.stringContaining('1.5e'), warns })
+  it.each<[string, Brick, Record<string, unknown>, Record<string, Value>]>([
+    ['Text template', textTemplate, template('/swap/{{a}}'), { a: 1.5e21 }],
+    ['Text template as JSON', textTemplate, template('{{a:json}}'), { a: { b: [1.5e21] } }],
+    ['Notify', notify, { url, message: 'Sent {{a}}' }, { a: 1.5e21 }],
+    ['HTTP send as a form', httpSend, form, { body: { a: 1.5e21 } }],
+    ['HTTP send as JSON', httpSend, { url }, { body: { a: 1.5e21 } }],
+    ['Respond', respond, {}, { body: { a: 1.5e21 } }],
+    ['GraphQL', graphql, { url, query: '{ a }' }, { variables: { a: 1.5e21 } }],
+  ])('keeps its digits in %s', async (_, brick, config, inputs) => {
+    expect(await write(brick, config, inputs)).toContain(AMOUNT)
   })
 
   it('keeps its digits in the request that HTTP send performs', async () => {
@@ -105,6 +104,6 @@ describe('a JSON number that leaves the workflow', () => {
   })
 
   it('stays as RFC 8785 writes it in the format “canonical”', async () => {
-    expect(await write(textTemplate, template('{{a:canonical}}'), { a: 1.5e21 })).toEqual({ text: '1.5e+21', warns: false })
+    expect(await write(textTemplate, template('{{a:canonical}}'), { a: 1.5e21 })).toBe('1.5e+21')
   })
 })

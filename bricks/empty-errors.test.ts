@@ -15,26 +15,20 @@ describe.each<[string, Brick, Record<string, unknown>]>([
   ['a page', httpFetch, { url, pages: 'number', firstPage: 1, itemsPath: '$.data', maxPages: 1, morePages: 'stop' }],
   ['GraphQL', graphql, { url, query: '{ rates { rate } }' }],
 ])('%s', (_, brick, config) => {
-  const run = (body: object, version = brick) => runBrick(version, { config, http: fakeHttp(() => ({ body: JSON.stringify(body) })).http })
+  const run = (body: object) => runBrick(brick, { config, http: fakeHttp(() => ({ body: JSON.stringify(body) })).http })
   const code = brick === graphql ? 'graphql_errors' : 'http_error_body'
 
   it.each([{ validation: null }, { token: [] }, { code: 0, message: '' }, { fields: [{ name: false }, {}] }])(
-    'accepts the errors %j, and an earlier version names the upgrade',
+    'accepts the errors %j',
     async (errors) => {
       expect(JSON.stringify((await run({ errors, data })).outputs)).toContain('148.5')
-      await expect(run({ errors, data }, brick.earlier?.at(-3))).rejects.toMatchObject({
-        fixes: [{ version: brick.version - 2 }],
-        code,
-        remedy: expect.stringContaining('Upgrade'),
-      })
     },
   )
 
   it.each([{ token: ['is invalid'] }, { code: 0, message: 'Bad key' }, { validation: null, rate: { limited: true } }, { code: -1 }])(
     'refuses the errors %j',
     async (errors) => {
-      for (const version of [brick, brick.earlier?.at(-3)])
-        await expect(run({ errors, data }, version)).rejects.toMatchObject({ code, remedy: expect.not.stringContaining('Upgrade') })
+      await expect(run({ errors, data })).rejects.toMatchObject({ code })
     },
   )
 })
@@ -53,13 +47,12 @@ it.each([
 it.each<[string, Brick, Record<string, unknown>]>([
   ['HTTP send', httpSend, { url }],
   ['Notify', notify, { channel: 'webhook', url, message: 'Done' }],
-])('%s counts a message as sent despite an empty error field, and an earlier version names the upgrade', async (_, brick, config) => {
-  async function send(errors: object, version = brick) {
+])('%s counts a message as sent despite an empty error field', async (_, brick, config) => {
+  async function send(errors: object) {
     const { http } = fakeHttp(() => ({ body: JSON.stringify({ errors, id: 7 }) }))
     const context = { inputs: {}, host: { http }, deployment: '0x01', run: '0x02', idempotencyKey: 'key', nowMs: 0 } as const
-    return version.effect?.perform({ ...context, config: version.config.parse(config) })
+    return brick.effect?.perform({ ...context, config: brick.config.parse(config) })
   }
   expect(await send({ validation: null })).toContain('Sent to')
   await expect(send({ validation: 'No text' })).rejects.toThrow('reported an error')
-  await expect(send({ validation: null }, brick.earlier?.at(-3))).rejects.toMatchObject({ remedy: expect.stringContaining('Upgrade') })
 })

@@ -42,16 +42,15 @@ function compileFetch(version: number, url: string | undefined) {
 }
 
 it('refuses an undefined URL in the newest version, and keeps the brick’s ports', () => {
-  const { ok, found, nodes } = compileFetch(4, undefined)
+  const { ok, found, nodes } = compileFetch(7, undefined)
   expect([ok, found]).toMatchObject([false, [{ severity: 'error', code: 'setting_missing', node: 'api' }]])
   expect(nodes.api?.outputs).toHaveProperty('body')
 })
 
-it('warns in a released version, whose bundle id is the same with the example written out', () => {
+it('writes out the example with which an earlier version ran', () => {
   const url = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
   const [omitted, explicit] = [compileFetch(3, undefined), compileFetch(3, url)]
-  expect(omitted.found).toMatchObject([{ severity: 'warning', code: 'example_default', message: expect.stringContaining(url) }])
-  expect(explicit.found).toEqual([])
+  expect([omitted.found, explicit.found]).toEqual([[], []])
   expect(omitted.compiled && makeBundle(omitted.compiled).id).toBe(explicit.compiled ? makeBundle(explicit.compiled).id : 'none')
 })
 
@@ -69,7 +68,7 @@ it.each([
 })
 
 it('describes a required setting without a default', () => {
-  const { config } = describeBrick(catalogue.get('http-fetch@4') as Brick)
+  const { config } = describeBrick(catalogue.get('http-fetch@7') as Brick)
   expect(config.required).toEqual(['url'])
   expect(config).not.toHaveProperty('properties.url.default')
 })

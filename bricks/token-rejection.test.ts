@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import graphql from './graphql'
 import httpFetch from './http-fetch'
 import httpSend from './http-send'
-import { KEEPS_REJECTED_TOKEN } from './kit/access/error-rules'
 import { fakeHttp, runBrick } from './kit/run-brick.fixture'
 import notify from './notify'
 import sources from './sources'
@@ -36,10 +35,6 @@ it.each([
   [httpSend.id, httpSend, OAUTH],
   [notify.id, notify, { ...OAUTH, channel: 'webhook', message: 'Hello' }],
   [sources.id, sources, { sources: [{ name: 'API', request: OAUTH, confirmed }] }],
-])('%s has a token replaced after an error in the body, and its version before warns that it does not', async (_, brick, config) => {
-  const old = brick.earlier.find(({ version }) => version === brick.version - 1)
+])('%s has a token replaced after an error in the body', async (_, brick, config) => {
   expect(await rulesSentBy(brick, config)).toMatchObject({ findsErrors: true })
-  expect(await rulesSentBy(old, config)).toBeUndefined()
-  expect(old.replaced.differs(old.config.parse(config), config)).toContain(KEEPS_REJECTED_TOKEN)
-  expect(brick.replaced).toBeUndefined()
 })

@@ -1,8 +1,9 @@
 import * as z from 'zod'
+import { confirmedSetting } from '../kit/confirmed/reader'
 import { textFieldSettings } from '../kit/text-fields'
 
-/** Settings of the CSV brick. */
-export const csvConfig = z.object({
+/** The settings that select cells while no source is confirmed. */
+export const manualConfig = z.object({
   column: z.string().max(200).default('').meta({
     title: 'Column',
     widget: 'text',
@@ -43,6 +44,9 @@ export const csvConfig = z.object({
     advanced: true,
   }),
 })
+
+/** Settings of the CSV brick. */
+export const csvConfig = manualConfig.extend({ confirmed: confirmedSetting() })
 
 /** Settings of the CSV brick, with defaults applied. */
 export type CsvConfig = z.output<typeof csvConfig>

@@ -1,6 +1,6 @@
 import { isDottedDate } from '../kit/numbers/written-number'
 import { unicodePattern } from '../kit/standards/unicode/pattern'
-import type { DocumentMarks } from '../kit/text-fields'
+import type { MarkContext } from '../kit/text-fields'
 import type { Table } from './table'
 
 /** Columns that identify or locate a row. Their points and commas do not follow the file’s way of writing amounts. */
@@ -18,7 +18,7 @@ const SHORT_CODE = /^\d\d?[.,]\d\d?$/
  * Returns what a table shows about the decimal mark of a column. Files with semicolons often come from locales in which 1.234 is a whole
  * number, as do files with dotted dates, so their mark is inferred from the data and never assumed.
  */
-export function marksOf({ rows, columns, delimiter }: Table, column: number): DocumentMarks {
+export function marksOf({ rows, columns, delimiter }: Table, column: number): MarkContext {
   const sample = rows.slice(0, 20)
   const pointIsUsual = delimiter === ',' || (delimiter !== ';' && !sample[0]?.cells.some((text, at) => at !== column && isDottedDate(text)))
   const unusualMark = pointIsUsual ? ',' : '.'
@@ -30,8 +30,5 @@ export function marksOf({ rows, columns, delimiter }: Table, column: number): Do
     return isDoubtful ? marked.filter((text) => !text.includes(unusualMark)) : marked
   }
   const ownColumn = () => rows.map(({ cells }) => cells[column] ?? '')
-  return {
-    checked: { related: [ownColumn, () => columns.slice(0, 50).flatMap(amountsIn)], pointIsUsual },
-    unchecked: { related: [ownColumn, () => sample.flatMap(({ cells }) => cells.slice(0, 50))], pointIsUsual: delimiter !== ';' },
-  }
+  return { related: [ownColumn, () => columns.slice(0, 50).flatMap(amountsIn)], pointIsUsual }
 }

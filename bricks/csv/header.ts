@@ -19,19 +19,14 @@ export const wantedColumns = ({ column, where }: CsvConfig): string[] =>
  * Finds the delimiter and the number of the header row, which is 0 for a file without one. The header is the first full row that has the
  * columns named in the settings. If there is none, it is the first full row under the delimiter that splits most rows evenly.
  */
-export function findLayout(
-  text: string,
-  declared: string | undefined,
-  config: CsvConfig,
-  allowsHash: boolean,
-): { delimiter: string; headerRow: number } {
+export function findLayout(text: string, declared: string | undefined, config: CsvConfig): { delimiter: string; headerRow: number } {
   const chosen = config.delimiter === 'auto' || config.delimiter === 'spaces' ? declared : DELIMITERS[config.delimiter]
   const wanted = wantedColumns(config)
   const layouts = (chosen === undefined ? Object.values(DELIMITERS) : [chosen]).map((delimiter) => {
     const records = previewRecords(text, delimiter, SEARCHED_ROWS + (config.headerRow ?? 0)).filter((record) => countFilled(record) > 0)
     const { width, rows } = commonWidth(records)
     const hasNames = ({ cells }: CsvRecord) =>
-      wanted.length > 0 && wanted.every((name) => cells.some((cell) => spellings(cell, allowsHash).map(foldText).includes(name)))
+      wanted.length > 0 && wanted.every((name) => cells.some((cell) => spellings(cell).map(foldText).includes(name)))
     const candidates = config.headerRow === undefined ? records.filter(hasNames) : []
     // A row with one cell is the header of a one-column file only if no wider row has the name, because it may be a title.
     const named = candidates.find((record) => isFull(record, width)) ?? candidates.find((record) => countFilled(record) > 1)
@@ -61,21 +56,20 @@ function commonWidth(records: readonly CsvRecord[]): { width: number; rows: numb
 const isFull = (record: CsvRecord, width: number): boolean =>
   record.cells.length >= width - Number(width > 2) && countFilled(record) + Number(record.cells[0] === '') > Math.max(width / 2, 1)
 
-/** The names of a table’s columns. `allowsHash` says that the `#` that starts a commented header is optional. */
+/** The names of a table’s columns. */
 export interface Header {
   columns: readonly string[]
-  allowsHash: boolean
 }
 
 /** Returns the columns that a name may mean. A duplicate’s number is optional. */
-const columnsNamed = ({ columns, allowsHash }: Header, name: string): string[] =>
-  columns.filter((column) => [...spellings(column, allowsHash), column.replace(/ \(\d+\)$/, '')].map(foldText).includes(foldText(name)))
+const columnsNamed = ({ columns }: Header, name: string): string[] =>
+  columns.filter((column) => [...spellings(column), column.replace(/ \(\d+\)$/, '')].map(foldText).includes(foldText(name)))
 
-const spellings = (name: string, allowsHash: boolean): string[] => (allowsHash ? [name, name.replace(/^#+ ?(?=\S)/, '')] : [name])
+/** The `#` that starts a commented header is optional. */
+const spellings = (name: string): string[] => [name, name.replace(/^#+ ?(?=\S)/, '')]
 
 /** Whether a header has a column with this name. */
-export const hasColumn = (columns: readonly string[], name: string, allowsHash = true): boolean =>
-  columnsNamed({ columns, allowsHash }, name).length > 0
+export const hasColumn = (columns: readonly string[], name: string): boolean => columnsNamed({ columns }, name).length > 0
 
 /** Returns the index of a column. An exact name takes precedence. @throws {Fault} `column_missing`, `column_ambiguous`. */
 export function findColumn(header: Header, name: string): number {

@@ -1,24 +1,28 @@
-import { type Brick, defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
-import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
-import { columnsOf, JOINS_DIGITS, RAISED_MARK_NEEDS_CONFIRMING, readsPageNumber, SKIPS_RAISED_DIGITS } from '../kit/confirmed/describe'
+import { defineBrick, type ExecuteContext, orMissing, type PortValues, passMissing } from '../kit'
+import { columnsOf, describeSelection, fieldName } from '../kit/confirmed/describe'
 import { openCsv } from '../kit/confirmed/open-csv'
-import { confirmedSchema } from '../kit/confirmed/schema'
-import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
-import { describePickedTotals } from '../kit/tables/without-totals'
+import {
+  checkConfirmed,
+  confirmedCardRows,
+  confirmedOutputs,
+  confirmedReader,
+  isEmptyResponse,
+  namingEmptyResponse,
+  unlessConfirmed,
+} from '../kit/confirmed/reader'
+import { readingOf } from '../kit/reading'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
-import { type CsvConfig, csvConfig } from './config'
+import { type CsvConfig, csvConfig, manualConfig } from './config'
 import { foldText } from './header'
+import { migrate } from './migrate'
 import { findOpenEnd, readPayRows } from './pay-rows'
 import { selectFromTable } from './select'
 import { readTable } from './table'
 
-const read = ({ config, inputs }: Pick<ExecuteContext<CsvConfig, never>, 'config' | 'inputs'>, reading: Reading) =>
-  passMissing(inputs.value, 'value', ...(config.timeColumn ? ['time'] : [])) ??
-  selectFromTable(readTable(documentText(inputs.value), config, reading), config, reading)
-
-const csv = defineBrick({
+export default defineBrick({
   id: 'csv',
-  version: 2,
+  version: 6,
+  migrate,
   kind: 'transform',
   title: 'CSV',
   summary: 'Reads a cell, a column or all rows from CSV text, by column name.',
@@ -26,7 +30,7 @@ const csv = defineBrick({
   icon: 'table',
   needs: [],
   config: csvConfig,
-  settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] } },
+  settingConditions: unlessConfirmed(manualConfig, { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] } }),
   data: {
     parsedFormat: 'CSV',
     settingRoles(config) {
@@ -35,8 +39,8 @@ const csv = defineBrick({
       const outputsList = config.column === '' || take === 'all'
       return outputsList ? { content, selection: { where, empty, totals } } : { content: config }
     },
-    rowChoice: ({ column, where, take, empty, fillValues }) =>
-      column === ''
+    rowChoice: ({ column, where, take, empty, fillValues, confirmed }) =>
+      confirmed || column === ''
         ? undefined
         : {
             filter: Object.entries(where)
@@ -48,18 +52,30 @@ const csv = defineBrick({
             field: column,
             timeSetting: 'timeColumn',
           },
-    outputName: ({ column }) => column,
+    outputName: ({ column, confirmed }) => (confirmed ? fieldName(confirmed.value.path) : column),
+    readPayRows: (config, text, facts, explain) => readPayRows(documentText(text), csvConfig.parse(config), explain, facts).value,
+    findOpenEnd: (config, text, paidFields) => findOpenEnd(documentText(text), csvConfig.parse(config), paidFields),
   },
   inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
-  outputs: ({ config, inputs }) => fieldOutputs(inputs.value, typeOf(config), Boolean(config.timeColumn)),
-  summaryPhrase: (config) => `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`,
+  outputs({ config, inputs }) {
+    if (config.confirmed) return confirmedOutputs(config.confirmed, inputs.value)
+    return fieldOutputs(inputs.value, typeOf(config), Boolean(config.timeColumn))
+  },
+  check: ({ config }) => (config.confirmed ? checkConfirmed(config.confirmed, config, manualConfig, { isCsv: true }) : []),
+  summaryPhrase(config) {
+    if (config.confirmed) return `read ${describeSelection(config.confirmed)}`
+    return `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`
+  },
   editor: {
     autoWireHints: { aside: ['time'] },
-    subtitle: (config) => `${config.column || 'Rows'}${describeFilter(config)}`,
-    rows: (config) => [
-      { label: 'Column', value: config.column || 'all' },
-      { label: 'Read as', value: typeOf(config) },
-    ],
+    subtitle: (config) => (config.confirmed ? describeSelection(config.confirmed) : `${config.column || 'Rows'}${describeFilter(config)}`),
+    rows(config) {
+      if (config.confirmed) return confirmedCardRows(config.confirmed)
+      return [
+        { label: 'Column', value: config.column || 'all' },
+        { label: 'Read as', value: typeOf(config) },
+      ]
+    },
   },
   codes: {
     not_csv: {
@@ -84,101 +100,28 @@ const csv = defineBrick({
       remedy: 'Compare “Rows where” with the file.',
     },
   },
-  execute: readingWith(STRICT_RULES, read),
-})
-
-const replaced: VersionDifference<CsvConfig> = {
-  differs: (config, _, workflow) =>
-    workflow?.expectsReaderChecks
-      ? describePickedTotals(config.column === '' ? { ...config, take: 'all' } : config)
-      : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
-}
-
-const confirmable = (digitRules: { joinsDigits?: boolean; checksRaisedDigits?: boolean }) =>
-  withConfirmedSource(
-    { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] },
-    {
-      port: 'value',
-      ...digitRules,
-      open: (input, confirmed) => openCsv(documentText(input), confirmed.csv ?? { delimiter: 'comma', headerRow: 1 }, columnsOf(confirmed)),
-      execute: readingWith({ ...STRICT_RULES, comparesExactly: true }, read),
-      differs: ({ where }) =>
-        Object.keys(where ?? {}).length > 0
-          ? 'This version ignores case in “Rows where” if no row matches exactly, so it can take GBp for GBP; version 3 compares exactly.'
-          : undefined,
-    },
-  )
-
-const ROW_RULES = { ...STRICT_RULES, comparesExactly: true, keepsMixedSigns: true } as const
-
-const readRows = readingWith(ROW_RULES, (context: ExecuteContext<unknown, never>, reading) => {
-  const { inputs, workflow } = context
-  const config = csvConfig.parse(context.config)
-  return workflow?.paidFields && inputs.value !== null
-    ? readPayRows(documentText(inputs.value), config, reading, workflow)
-    : read({ config, inputs }, reading)
-})
-
-const outputsRows = ({ column, confirmed }: Record<string, unknown>): boolean => column === '' && confirmed === undefined
-
-const DROPS_SIGNS =
-  'This version drops currency signs, so that ¥5000 among dollars becomes 5000, and takes a pay list that is cut off as complete; version 5 does neither.'
-
-const { earlier = [], ...fourth } = confirmable({ joinsDigits: true })
-const { execute: readOthers, check } = confirmable({})
-const { execute: readCheckingRaised } = confirmable({ checksRaisedDigits: true })
-
-function riskOf(config: Record<string, unknown>): string | undefined {
-  if (outputsRows(config)) return DROPS_SIGNS
-  return readsPage(config) ? `This version ${JOINS_DIGITS}; later versions do not. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined
-}
-
-/** Version 5 differs only where it outputs all rows as JSON, or reads a number from a web page. */
-const fifth: Brick = {
-  ...fourth,
-  version: 5,
-  ...(check && { check }),
-  earlier: [...earlier, fourth].map((old) => ({
-    ...old,
-    replaced: {
-      differs: (config, ...rest) => old.replaced?.differs(config, ...rest) ?? riskOf(config),
-    },
-  })),
-  data: {
-    ...fourth.data,
-    readPayRows: (config, text, facts, explain) =>
-      readPayRows(documentText(text), csvConfig.parse(config), { ...ROW_RULES, itemUses: [], explain }, facts).value,
-    findOpenEnd: (config, text, paidFields) =>
-      findOpenEnd(documentText(text), csvConfig.parse(config), { ...ROW_RULES, itemUses: [], explain() {} }, paidFields),
-  },
   execute(context) {
     const { config, inputs } = context
-    // Version 4 has the fault for an empty response.
-    const isEmpty = typeof inputs.value === 'string' && inputs.value.trim() === ''
-    return outputsRows(config) && !isEmpty ? readRows(context) : (readOthers?.(context) ?? {})
+    const hasTime = Boolean(config.confirmed ? config.confirmed.time : config.timeColumn)
+    return passMissing(inputs.value, 'value', ...(hasTime ? ['time'] : [])) ?? namingEmptyResponse(inputs.value, () => read(context))
   },
+})
+
+function read(context: ExecuteContext<CsvConfig, never>): PortValues | Promise<PortValues> {
+  const { config, inputs, workflow } = context
+  const { confirmed } = config
+  const text = documentText(inputs.value)
+  if (confirmed) {
+    const readSource = confirmedReader(confirmed, context)
+    const { html, csv = { delimiter: 'comma', headerRow: 1 } } = confirmed
+    // The HTML parser is large, so it is loaded on demand.
+    if (html) return import('../kit/confirmed/html/open-html').then(({ openHtml }) => readSource(openHtml(text, html, confirmed)))
+    return readSource(openCsv(text, csv, columnsOf(confirmed)))
+  }
+  const isPayList = config.column === '' && workflow?.paidFields && !isEmptyResponse(text)
+  if (isPayList) return readPayRows(text, config, context.explain, workflow)
+  return selectFromTable(readTable(text, config), config, readingOf(context))
 }
-
-const readsPage = (config: Record<string, unknown>): boolean => readsPageNumber(confirmedSchema.safeParse(config.confirmed).data)
-const { earlier: beforeFifth = [], ...released } = fifth
-
-/** Version 6 differs only where it reads a number from a web page. */
-const newest: Brick = {
-  ...released,
-  version: 6,
-  earlier: [
-    ...beforeFifth,
-    {
-      ...released,
-      replaced: {
-        differs: (config) => (readsPage(config) ? `This version ${SKIPS_RAISED_DIGITS}. ${RAISED_MARK_NEEDS_CONFIRMING}` : undefined),
-      },
-    },
-  ],
-  execute: (context) => (context.config.confirmed?.html ? readCheckingRaised : released.execute)?.(context) ?? {},
-}
-
-export default newest
 
 const typeOf = (config: CsvConfig): string => (config.column === '' ? 'json' : fieldType(config))
 

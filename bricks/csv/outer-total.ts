@@ -7,7 +7,7 @@ const MENTIONS_TOTAL = /\b(?:totals?|sum|summe|gesamt\w*|insgesamt)\b/i
 const SUM_TOLERANCE = 0.001
 
 /**
- * Returns the only total that unchecked reading leaves out: a last row labelled “Total”, or a first or last row with a label such as “Total
+ * Returns the total that no workflow means to pick by its position: a last row labelled “Total”, or a first or last row with a label such as “Total
  * reserves” whose number in `column` is the sum of the others. The sum tells that row from a company such as “Total SE”.
  */
 export function findOuterTotal(rows: readonly CsvRecord[], column: number | undefined): CsvRecord | undefined {

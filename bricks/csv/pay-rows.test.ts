@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import csv from '.'
 
-const workflow = { expectsReaderChecks: false, itemUses: ['other' as const], paidFields: ['id', 'amount'] }
+const workflow = { itemUses: ['other' as const], paidFields: ['id', 'amount'] }
 const rowsOf = async (value: string) => (await runBrick(csv, { inputs: { value }, workflow })).outputs.value
 
 it('notes in a paid row what its number no longer says', async () => {
@@ -61,10 +61,4 @@ it('keeps a damaged row that a filter may have missed, so that it is refused by 
     ['a', false],
     ['c', true],
   ])
-})
-
-it('warns that version 4 drops signs only where it outputs all rows', () => {
-  const v4 = csv.earlier.find(({ version }) => version === 4)
-  const [all, one] = [{}, { column: 'amount' }].map((settings) => v4.replaced.differs(v4.config.parse(settings), settings))
-  expect([all, one]).toEqual([expect.stringContaining('drops currency signs'), undefined])
 })

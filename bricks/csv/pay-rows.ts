@@ -5,10 +5,9 @@ import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
 import { type OpenEnd, ROW_NOTES } from '../kit/pay-list/cells'
 import { isCurrencyName } from '../kit/pay-list/currency'
-import type { Reading } from '../kit/releases/reader-rules'
 import { readRowTimes } from '../kit/tables/row-times'
 import { HOMONYM, isTotalLabel, TOTAL } from '../kit/tables/total-labels'
-import { documentNumberReader } from '../kit/text-fields'
+import { numberReader } from '../kit/text-fields'
 import type { CsvConfig } from './config'
 import { marksOf } from './decimal-mark'
 import { findColumn, foldText } from './header'
@@ -28,15 +27,14 @@ const COMPARED_ROWS = 50
 export function readPayRows(
   file: string,
   config: CsvConfig,
-  reading: Reading,
+  explain: (reason: string) => void,
   { paidFields: fields = [], paidFilters, isOnlyPaid }: PaymentFacts,
 ): PortValues {
-  const { body, ...split } = splitTable(file, config, reading)
+  const { body, ...split } = splitTable(file, config)
   const filled = body.filter((row) => countFilled(row) > 0)
   const notes = new Set(split.notes)
   const leftOut = new Set(filled.filter((row) => isNoPayment(row, notes.has(row), row === filled.at(-1))))
-  if (leftOut.size > 0)
-    reading.explain(`Left out as notes or totals: ${quoteList([...leftOut].map(({ cells }) => cells.join(' ').trim()))}.`)
+  if (leftOut.size > 0) explain(`Left out as notes or totals: ${quoteList([...leftOut].map(({ cells }) => cells.join(' ').trim()))}.`)
   const table = { ...split, rows: filled.filter((row) => !leftOut.has(row)) }
   const paid = fields.map((field) => findColumn(table, field))
   refuseMissingFields(table, paidFilters)
@@ -45,7 +43,7 @@ export function readPayRows(
   const names = table.columns.map((name, at) => (!isOnlyPaid || fields.includes(name) ? name : (fields[paid.indexOf(at)] ?? name)))
   const filters = Object.entries(config.where).map(([name, text]) => ({ name, text: text.trim(), at: findColumn(table, name) }))
   const used = [...paid, ...filters.map(({ at }) => at)]
-  const readers = table.columns.map((_, at) => documentNumberReader(config.decimalMark, marksOf(table, at), reading))
+  const readers = table.columns.map((_, at) => numberReader(config.decimalMark, marksOf(table, at)))
   const unterminated = isTerminated(file) ? undefined : body.at(-1)
   const hasShortRows = table.rows.some(
     (row) => row !== unterminated && row.cells.length < table.columns.length && row.cells.length > Math.max(...paid),
@@ -57,8 +55,7 @@ export function readPayRows(
     const isCut = row === unterminated && cells.length < (table.rows.at(-2)?.cells.length ?? table.columns.length)
     const damage = isCut
       ? `The file ends in the middle of row ${number}.`
-      : (findSplitNumber(table, row, paid, hasShortRows) ??
-        findShift({ ...table, rows: sound }, row, Math.max(0, ...used), config, reading))
+      : (findSplitNumber(table, row, paid, hasShortRows) ?? findShift({ ...table, rows: sound }, row, Math.max(0, ...used), config))
     if (!damage && filters.some(({ text, at }) => foldText(cells[at] ?? '') !== foldText(text))) return []
     const respelled = filters.find(({ text, at }) => (cells[at] ?? '') !== text)
     const problem = damage ?? (respelled && `Row ${number} has “${cells[respelled.at]}” in “${respelled.name}”, not “${respelled.text}”.`)
@@ -74,7 +71,7 @@ export function readPayRows(
     return [{ row, json: withOrder(json, [...new Set([...names, ...Object.keys(added)])]) }]
   })
   const times = config.timeColumn ? timesIn(table, findTimeColumns(table, config.timeColumn)) : undefined
-  return { value: read.map(({ json }) => json), ...(times && { time: readRowTimes(read, times, config.dateOrder, reading.explain) }) }
+  return { value: read.map(({ json }) => json), ...(times && { time: readRowTimes(read, times, config.dateOrder, explain) }) }
 }
 
 const isTerminated = (file: string): boolean => /[\r\n"]\s*$/.test(file.slice(-100))
@@ -90,8 +87,8 @@ function mayBeCutOff({ cells }: CsvRecord, columns: readonly string[], used: rea
  * be a draft or a total.
  * @throws {Fault} `not_csv`, `column_missing`, `text_too_large`.
  */
-export function findOpenEnd(file: string, config: CsvConfig, reading: Reading, paidFields: readonly string[]): OpenEnd | undefined {
-  const { body, ...split } = splitTable(file, config, reading)
+export function findOpenEnd(file: string, config: CsvConfig, paidFields: readonly string[]): OpenEnd | undefined {
+  const { body, ...split } = splitTable(file, config)
   const last = body.at(-1)
   // A closing quote shows that a cell is complete, but many programs quote only some cells.
   const [, ...lines] = file.split(/[\r\n]+/)
@@ -136,11 +133,11 @@ function findSplitNumber({ delimiter, headerWidth }: Table, { cells, number }: C
   return split && `Row ${number} has “${split}”, which may be one number or two cells.`
 }
 
-function findShift(table: Table, row: CsvRecord, lastColumn: number, config: CsvConfig, reading: Reading): string | undefined {
+function findShift(table: Table, row: CsvRecord, lastColumn: number, config: CsvConfig): string | undefined {
   try {
     refuseWideRows({ ...table, rows: [row] })
     if (row.cells.length === table.headerWidth && !row.isUnaligned) return undefined
-    refuseShiftedRows({ ...table, rows: [...new Set([...table.rows, row])] }, [row], lastColumn, config, reading)
+    refuseShiftedRows({ ...table, rows: [...new Set([...table.rows, row])] }, [row], lastColumn, config)
     return undefined
   } catch (error) {
     if (error instanceof Fault) return error.message

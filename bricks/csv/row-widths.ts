@@ -1,7 +1,6 @@
 import { Fault } from '../kit'
 import { type CsvRecord, countFilled } from '../kit/documents/csv-records'
 import { readWithMark } from '../kit/numbers/written-number'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { bothEnds } from '../kit/tables/row-times'
 import { PLACEHOLDER } from '../kit/tables/take-fields'
 import { asWarning } from '../kit/warning'
@@ -29,13 +28,7 @@ export function refuseWideRows({ columns, rows }: Table): void {
  * sources omit empty cells at the end of a row, so a row passes if what its cells hold shows that nothing has moved.
  * @throws {Fault} `not_csv`.
  */
-export function refuseShiftedRows(
-  table: Table,
-  read: readonly CsvRecord[],
-  lastColumn: number,
-  { unevenRows }: CsvConfig,
-  reading: Reading,
-): void {
+export function refuseShiftedRows(table: Table, read: readonly CsvRecord[], lastColumn: number, { unevenRows }: CsvConfig): void {
   const { columns, rows, delimiter, headerWidth } = table
   const unaligned = read.find(({ isUnaligned }) => isUnaligned)
   if (unaligned)
@@ -90,7 +83,7 @@ export function refuseShiftedRows(
   const findNarrow = () => odd.find((row) => row.cells.length < (isWideRare ? narrowest : widest) && lacksCell(row))
   // If most rows end with a delimiter, the row without one is the suspect.
   const shifted = isWideRare || wide.every(hasSplitCell) ? (findWide() ?? findNarrow()) : (findNarrow() ?? findWide())
-  if (shifted) raiseDoubt(reading, wrongWidth(shifted, columns, shifted.cells.length === columns.length ? widest : undefined, [ACCEPT]))
+  if (shifted) throw wrongWidth(shifted, columns, shifted.cells.length === columns.length ? widest : undefined, [ACCEPT])
 }
 
 /**
@@ -102,15 +95,14 @@ export function checkUnmatchedRows(
   { columns, rows }: Table,
   unmatched: readonly CsvRecord[],
   filters: readonly number[],
-  reading: Reading,
 ): string | undefined {
   const complete = rows.filter(({ cells }) => cells.length >= columns.length)
   const short = unmatched.filter(({ cells }) => cells.length < columns.length && cells.some((cell, at) => at > 0 && isNumber(cell)))
   if (short.length === 0 || complete.length === 0) return undefined
   const withoutNumbers = filters.filter((at) => complete.every(({ cells }) => kindOf(cells[at]) !== 'number'))
   const shifted = short.find(({ cells }) => withoutNumbers.some((at) => kindOf(cells[at]) === 'number'))
-  if (shifted) raiseDoubt(reading, wrongWidth(shifted, columns, undefined, [ACCEPT]))
-  const row = !shifted && rows.length - complete.length === 1 ? short[0] : undefined
+  if (shifted) throw wrongWidth(shifted, columns, undefined, [ACCEPT])
+  const row = rows.length - complete.length === 1 ? short[0] : undefined
   const isDoubtful = (at: number, cell = row?.cells[at]) =>
     kindOf(cell) !== 'text' && complete.every(({ cells }) => cells[at] !== (cell ?? ''))
   return row && filters.some((at) => isDoubtful(at))

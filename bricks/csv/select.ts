@@ -2,13 +2,12 @@ import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit
 import type { CsvRecord } from '../kit/documents/csv-records'
 import { quoteList } from '../kit/documents/quote-list'
 import { declaredFills } from '../kit/numbers/fill-values'
-import type { Reading } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { readRowTimes } from '../kit/tables/row-times'
 import { type FieldContext, takeFields } from '../kit/tables/take-fields'
 import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
 import { withoutTotals } from '../kit/tables/without-totals'
-import { documentNumberReader } from '../kit/text-fields'
-import { asWarning } from '../kit/warning'
+import { numberReader } from '../kit/text-fields'
 import type { CsvConfig } from './config'
 import { marksOf } from './decimal-mark'
 import { findColumn, foldText } from './header'
@@ -24,12 +23,12 @@ export function selectFromTable(table: Table, config: CsvConfig, reading: Readin
   refuseWideRows(table)
   const filterColumns = Object.keys(config.where).map((name) => findColumn(table, name))
   const timeColumns = config.timeColumn ? findTimeColumns(table, config.timeColumn) : []
-  const rows = matchingRows(table, config, reading)
+  const rows = matchingRows(table, config)
   const describe = (row: CsvRecord) => `Row ${row.number} (${quoteList([rowText(row)])})`
   const skipsTotal = filterColumns.length === 0
   const outerTotal = skipsTotal ? findOuterTotal(rows, column) : undefined
-  const unchecked = rows.filter((row) => row !== outerTotal)
-  const data = withoutTotals({ rows, unchecked, table: table.rows, column, describe, skipsTotal }, config, reading)
+  const pickable = rows.filter((row) => row !== outerTotal)
+  const data = withoutTotals({ rows, pickable, table: table.rows, column, describe, skipsTotal }, config, reading)
   const kept = new Set(data)
   const leftOut = [...rows.filter((row) => !kept.has(row)), ...table.notes].map(rowText)
   if (leftOut.length > 0) explain(`Left out as notes or totals: ${quoteList(leftOut)}.`)
@@ -41,11 +40,11 @@ export function selectFromTable(table: Table, config: CsvConfig, reading: Readin
     const unconfirmed = read
       .map(({ row }) => row)
       .filter(({ isUnaligned }) => isUnaligned || lastColumn > lastFilter || column === undefined)
-    refuseShiftedRows(table, unconfirmed, lastColumn, config, reading)
-    refuseShiftedRows(table, nearMatches(table, rows, config), lastFilter, config, reading)
+    refuseShiftedRows(table, unconfirmed, lastColumn, config)
+    refuseShiftedRows(table, nearMatches(table, rows, config), lastFilter, config)
     if (config.unevenRows === 'accept') return
     const warning =
-      checkUnmatchedRows(table, passedOver(table, rows, read, config), filterColumns, reading) ??
+      checkUnmatchedRows(table, passedOver(table, rows, read, config), filterColumns) ??
       (unconfirmed.length > 0 && describeMovedCells(table, unconfirmed, lastColumn))
     if (warning) explain(warning)
   }
@@ -53,7 +52,7 @@ export function selectFromTable(table: Table, config: CsvConfig, reading: Readin
   if (column === undefined) {
     const read = data.map((row) => ({ row }))
     verify(read)
-    return { value: rowsAsJson(table, data, config, reading), ...(times && { time: readRowTimes(read, times, config.dateOrder, explain) }) }
+    return { value: rowsAsJson(table, data, config), ...(times && { time: readRowTimes(read, times, config.dateOrder, explain) }) }
   }
   const fields = data.map((row) => ({ row, text: row.cells[column] ?? '', place: `“${table.columns[column]}” in row ${row.number}` }))
   const context: FieldContext<(typeof fields)[number]> = {
@@ -88,34 +87,25 @@ function nearMatches({ rows }: Table, matching: readonly CsvRecord[], { where }:
   return rows.filter((row) => !matched.has(row) && texts.every((text) => (row.isUnaligned ? rowText(row) : row.cells).includes(text)))
 }
 
-function matchingRows(table: Table, { where }: CsvConfig, reading: Reading): CsvRecord[] {
+function matchingRows(table: Table, { where }: CsvConfig): CsvRecord[] {
   const { columns, rows } = table
   const filters = Object.entries(where).map(([name, text]) => ({ name, text, column: findColumn(table, name) }))
   const remedy = 'Compare “Rows where” with the file, or check whether the source responded with an error.'
   if (rows.length === 0) throw new Fault('row_missing', `The text has no rows below ${quoteList(columns) || 'a header'}.`, { remedy })
-  const describeOtherSpelling = (among: readonly CsvRecord[]) => {
-    const near = among.find(({ cells }) => filters.every(({ text, column }) => foldText(cells[column] ?? '') === foldText(text)))
+  const describeOtherSpelling = () => {
+    const near = rows.find(({ cells }) => filters.every(({ text, column }) => foldText(cells[column] ?? '') === foldText(text)))
     const other = near && filters.find(({ text, column }) => (near.cells[column] ?? '') !== text.trim())
     return other && `Row ${near.number} has “${near.cells[other.column]}” in the column “${other.name}”, not “${other.text}”.`
   }
-  const matching = filters.reduce((remaining, { name, text, column }) => {
-    // An exact match takes precedence, because case can be meaningful: GBp is a hundredth of GBP.
-    const exact = remaining.filter(({ cells }) => (cells[column] ?? '') === text.trim())
-    const found =
-      exact.length > 0 || reading.comparesExactly
-        ? exact
-        : remaining.filter(({ cells }) => foldText(cells[column] ?? '') === foldText(text))
+  return filters.reduce((remaining, { name, text, column }) => {
+    // Case can be meaningful: GBp is a hundredth of GBP.
+    const found = remaining.filter(({ cells }) => (cells[column] ?? '') === text.trim())
     if (found.length > 0) return found
+    const spelling = describeOtherSpelling()
+    if (spelling) throw new Fault('row_missing', `No row matches exactly. ${spelling}`, { remedy })
     const present = [...new Set(remaining.map(({ cells }) => cells[column] ?? ''))]
-    const message = `No row has “${text}” in the column “${name}”, which has ${quoteList(present)}.`
-    const spelling = describeOtherSpelling(rows)
-    // The messages of versions 1 and 2 are released, so only their remedy can name the spelling.
-    if (spelling && reading.comparesExactly) throw new Fault('row_missing', `No row matches exactly. ${spelling}`, { remedy })
-    throw new Fault('row_missing', message, { remedy: spelling ? `${spelling} ${remedy}` : remedy })
+    throw new Fault('row_missing', `No row has “${text}” in the column “${name}”, which has ${quoteList(present)}.`, { remedy })
   }, rows)
-  const spelling = describeOtherSpelling(matching)
-  if (spelling) reading.explain(asWarning(`${spelling} This version of the brick reads it anyway, and the newest refuses it.`))
-  return matching
 }
 
 /** Codes such as 007, +4930 and 12E4 look like numbers, and stay text. */
@@ -123,11 +113,9 @@ export const CODE = /^(?:0\d+|\+\d+|\d+[eE]\d+)$/
 
 const signIn = (text = ''): string | undefined => /[$€£¥₹]/.exec(text)?.[0]
 
-function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig, reading: Reading): Json {
-  const columns = table.columns.map((name, at) => ({ name, read: documentNumberReader(decimalMark, marksOf(table, at), reading) }))
-  const hasMixedSigns = columns.map(
-    (_, at) => reading.keepsMixedSigns && new Set(rows.flatMap(({ cells }) => signIn(cells[at]) ?? [])).size > 1,
-  )
+function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig): Json {
+  const columns = table.columns.map((name, at) => ({ name, read: numberReader(decimalMark, marksOf(table, at)) }))
+  const hasMixedSigns = columns.map((_, at) => new Set(rows.flatMap(({ cells }) => signIn(cells[at]) ?? [])).size > 1)
   return rows.map(({ cells }) => {
     const entries = columns.map(({ name, read }, at): [string, Json] => {
       const text = cells[at] ?? ''

@@ -1,9 +1,7 @@
 import { Fault } from '../kit'
 import { type CsvRecord, countFilled, nameColumns, previewRecords, readRecords } from '../kit/documents/csv-records'
-import type { Reading } from '../kit/releases/reader-rules'
 import { textTooLarge } from '../kit/text-fields'
 import { sniffFormat } from '../kit/text-format'
-import { asWarning } from '../kit/warning'
 import { readAlignedTable } from './aligned-table'
 import type { CsvConfig } from './config'
 import { findLayout, type Header, hasColumn, wantedColumns } from './header'
@@ -29,8 +27,8 @@ const OTHER_FORMATS = {
 }
 
 /** Reads a file as a table. @throws {Fault} `not_csv`, `text_too_large`. */
-export function readTable(file: string, config: CsvConfig, reading: Reading): Table {
-  const { body, ...table } = splitTable(file, config, reading)
+export function readTable(file: string, config: CsvConfig): Table {
+  const { body, ...table } = splitTable(file, config)
   const { rows, columns } = table
   const last = rows.at(-1)
   if (
@@ -52,7 +50,7 @@ export function readTable(file: string, config: CsvConfig, reading: Reading): Ta
 }
 
 /** Splits a file that may be truncated. `body` has all rows below the header. @throws {Fault} `not_csv`, `text_too_large`. */
-export function splitTable(file: string, config: CsvConfig, reading: Reading): Table & { body: CsvRecord[] } {
+export function splitTable(file: string, config: CsvConfig): Table & { body: CsvRecord[] } {
   const format = sniffFormat(file)
   // Some exporters put column names in angle brackets, as in <TICKER>,<CLOSE>.
   if (format !== undefined && format !== 'csv' && !/^<\w+>[,;\t]/.test(file)) {
@@ -62,42 +60,36 @@ export function splitTable(file: string, config: CsvConfig, reading: Reading): T
   const lines = file.replace(/\r\n?/g, '\n')
   const [sepLine = '', declared] = /^"?sep=([^\n"])"?[,;\t]*\n/i.exec(lines) ?? []
   const text = lines.slice(sepLine.length)
-  const { delimiter, header, headerRow, allowsHash, body, skipped } = splitRows(text, declared, config, reading)
+  const { delimiter, header, headerRow, body, skipped } = splitRows(text, declared, config)
   const columns = nameColumns(header)
   const rows = dataRecords(body, header)
   if (rows.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   const kept = new Set(rows)
   const notes = [...skipped, ...body.filter((record) => !kept.has(record) && countFilled(record) > 0)]
   const preamble = text.split('\n', Math.max(0, headerRow - 1))
-  return { delimiter, columns, allowsHash, headerWidth: header.length, rows, notes, body, preamble }
+  return { delimiter, columns, headerWidth: header.length, rows, notes, body, preamble }
 }
 
-/**
- * Finds the header and splits the rows. Commented headers and tables aligned by spaces came with the reader checks, so without those they
- * are only tried if the plain header lacks a wanted column.
- */
-function splitRows(text: string, declared: string | undefined, config: CsvConfig, { doubts, explain }: Reading) {
-  const plain = doubts === 'refuse' ? undefined : findHeader(text, declared, config, false)
-  const keepsPlain = doubts === 'ignore' || plain?.hasWanted
-  const { delimiter, headerRow, allowsHash, isFound } = plain && keepsPlain ? plain : findHeader(text, declared, config, true)
+/** Finds the header and splits the rows. */
+function splitRows(text: string, declared: string | undefined, config: CsvConfig) {
+  const { delimiter, headerRow, isFound } = findHeader(text, declared, config)
   // Spaces are the last resort, so that they never change how a file with a delimiter is read.
   const triesSpaces = config.delimiter === 'spaces' || (config.delimiter === 'auto' && declared === undefined && !isFound)
   const aligned = triesSpaces ? readAlignedTable(text, config) : undefined
   // If spaces were chosen, any header will do, so that the fault for a missing column can list its names.
   const chosen = aligned ?? (config.delimiter === 'spaces' ? readAlignedTable(text, { ...config, column: '', where: {} }) : undefined)
-  if (chosen && !keepsPlain) return { ...chosen, delimiter: ' ', allowsHash }
-  if (chosen) explain(asWarning('The columns seem to be aligned by spaces, at which this version does not split them. Set “Delimiter”.'))
+  if (chosen) return { ...chosen, delimiter: ' ' }
   const records = readRecords(text, delimiter)
   const header = records[headerRow - 1]?.cells ?? records[0]?.cells.map((_, at) => String(at + 1)) ?? []
-  return { delimiter, header, headerRow, allowsHash, body: records.slice(headerRow), skipped: [] }
+  return { delimiter, header, headerRow, body: records.slice(headerRow), skipped: [] }
 }
 
-function findHeader(text: string, declared: string | undefined, config: CsvConfig, allowsHash: boolean) {
-  const { delimiter, headerRow } = findLayout(text, declared, config, allowsHash)
+function findHeader(text: string, declared: string | undefined, config: CsvConfig) {
+  const { delimiter, headerRow } = findLayout(text, declared, config)
   const preview = previewRecords(text, delimiter, headerRow || 1).at(-1)?.cells ?? []
   const names = nameColumns(headerRow === 0 ? preview.map((_, at) => String(at + 1)) : preview)
   const wanted = wantedColumns(config)
-  const hasWanted = wanted.every((name) => hasColumn(names, name, allowsHash))
+  const hasWanted = wanted.every((name) => hasColumn(names, name))
   const isFound = wanted.length > 0 ? hasWanted : names.length > 1 && !names.some((name) => /^\S.*\d {2}|\S {2,}\d/.test(name))
-  return { delimiter, headerRow, allowsHash, hasWanted, isFound }
+  return { delimiter, headerRow, isFound }
 }

@@ -11,11 +11,6 @@ it.each([inOrder, reversed])('refuses a row that matches $where only if case is 
   await expect(runBrick(brick, { config, inputs })).rejects.toMatchObject({ code: 'row_missing', message: named })
 })
 
-it.each(brick.earlier?.slice(0, 2) ?? [])('keeps its result in version $version, and names the other spelling', async (earlier) => {
-  expect(await runBrick(earlier, { config: inOrder, inputs })).toMatchObject({ outputs: { value: '4082' }, reasons: [named] })
-  await expect(runBrick(earlier, { config: reversed, inputs })).rejects.toMatchObject({ remedy: named })
-})
-
 it('refuses another setting beside a confirmed source, and parts that contradict each other', () => {
   const confirmed = { csv: { delimiter: 'comma', headerRow: 1 }, value: { path: '$[*].Price', as: 'decimal' }, rows: { take: 'one' } }
   const check = (settings: object) => brick.check?.({ config: brick.config.parse(settings), inputs: {} })

@@ -1,7 +1,10 @@
 import * as z from 'zod'
 import { authSettings, ioSettings } from '../kit'
+import { accessSettings } from '../kit/access/settings'
 import { joinSettings } from '../kit/http/join-pages'
 import { httpUrl } from '../kit/standards/url/http-url'
+
+const auth = authSettings()
 
 /** Settings of the GraphQL brick. */
 export const graphqlConfig = z.object({
@@ -25,15 +28,9 @@ export const graphqlConfig = z.object({
     description: 'String variables. Wire other types to the “Variables” input, which takes precedence.',
   }),
   headers: z.record(z.string(), z.string()).default({}).meta({ title: 'Headers', widget: 'headers', advanced: true }),
-  ...authSettings(),
+  ...auth,
+  ...accessSettings(auth.auth),
   ...ioSettings(),
-})
-
-/** Settings of the GraphQL brick, with defaults applied. */
-export type GraphqlConfig = z.output<typeof graphqlConfig>
-
-/** Settings from version 2 on, which add lists in pages. */
-export const pagedGraphqlConfig = graphqlConfig.extend({
   partialList: z
     .enum(['fail', 'all', 'accept'])
     .default('fail')
@@ -47,5 +44,5 @@ export const pagedGraphqlConfig = graphqlConfig.extend({
   ...joinSettings(),
 })
 
-/** Settings from version 2 on, with defaults applied. */
-export type PagedGraphqlConfig = z.output<typeof pagedGraphqlConfig>
+/** Settings of the GraphQL brick, with defaults applied. */
+export type GraphqlConfig = z.output<typeof graphqlConfig>

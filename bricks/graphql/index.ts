@@ -1,63 +1,75 @@
 import {
   authConditions,
   authTexts,
-  type Brick,
   type ConfigIssue,
   checkAuth,
   checkFallback,
   checkHeaders,
   checkUrl,
   defineBrick,
-  type ExecuteContext,
-  type FallbackOptions,
-  Fault,
   fallbackConditions,
   formatDuration,
   hostOf,
   ioLimits,
-  type Json,
   onlySecretsOf,
   orFallback,
   parseLossless,
   requestWithRetries,
-  requireExamples,
   secretNames,
-  writeJson,
 } from '../kit'
-import { addAccess } from '../kit/access/add-access'
-import { errorRulesOf, withTokenWarning } from '../kit/access/error-rules'
-import { emptyErrorAdvice, holdsError, holdsErrorDetails } from '../kit/http/error-body'
-import { describeTotalRisk } from '../kit/http/join-pages'
-import { isJsonObject } from '../kit/json/json-fields'
-import { withPlainInputs } from '../kit/json/plain-inputs'
-import { addPlainDigits } from '../kit/releases/plain-digits'
-import { ignoreEmptyErrors, PLAIN_RULES, type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
+import { checkAccess } from '../kit/access/check-access'
+import { accessConditions } from '../kit/access/conditions'
+import { errorRulesOf } from '../kit/access/error-rules'
+import { accessPermissions, withAccess } from '../kit/access/with-access'
+import { plainInputsOf } from '../kit/json/plain-inputs'
 import { identityOfUrl } from '../kit/sources/identity'
-import { type GraphqlConfig, graphqlConfig, type PagedGraphqlConfig, pagedGraphqlConfig } from './config'
+import { type GraphqlConfig, graphqlConfig } from './config'
+import { migrate } from './migrate'
 import { isQuery } from './operations'
 import { readAllPages } from './pages'
 import { buildRequest, variablesOf } from './request'
+import { readData } from './response'
 
-const firstVersion = defineBrick({
+const IN_PAGES = { partialList: ['all'] }
+const TYPED_FALLBACK = { readsTypedText: true }
+
+export default defineBrick({
   id: 'graphql',
-  version: 1,
+  version: 6,
+  migrate,
   kind: 'observe',
   title: 'GraphQL',
   summary: 'Each worker sends a GraphQL query and outputs the response’s data.',
-  keywords: ['subgraph', 'api', 'the graph', 'query', 'pagination', 'indexer'],
+  keywords: ['subgraph', 'api', 'the graph', 'query', 'pagination', 'indexer', 'oauth2', 'hmac', 'client certificate'],
   icon: 'waypoints',
   needs: ['http'],
   config: graphqlConfig,
-  settingConditions: { ...authConditions, ...fallbackConditions },
+  refusesExamples: true,
+  settingConditions: {
+    ...authConditions,
+    ...accessConditions(graphqlConfig.shape.auth.unwrap().options),
+    ...fallbackConditions,
+    maxPages: IN_PAGES,
+    repeatedItems: IN_PAGES,
+    statedTotal: IN_PAGES,
+  },
   inputs: { variables: { title: 'Variables', accepts: ['json'], optional: true } },
   outputs: { data: 'json' },
-  check: ({ config }) => checkSettings(config),
+  check: ({ config }) => [
+    ...checkUrl(config.url, 'url'),
+    ...checkQuery(config.query),
+    ...checkHeaders(config.headers),
+    ...checkAuth(config),
+    ...checkFallback(config, 'json', TYPED_FALLBACK),
+    ...checkAccess(config),
+  ],
   source: { identity: ({ url }) => identityOfUrl(url), endpoints: ({ url }) => [{ url }] },
   permissions(config) {
     const secrets = secretNames(textsOf(config))
-    return { hosts: [hostOf(config.url)], ...(secrets.length > 0 ? { secrets } : {}) }
+    const hosts = Array.from({ length: pageLimit(config) }, () => hostOf(config.url))
+    return accessPermissions({ hosts, ...(secrets.length > 0 ? { secrets } : {}) }, config)
   },
-  limits: (config) => ioLimits(config),
+  limits: (config) => ioLimits(config, pageLimit(config)),
   data: { origins: () => ({ data: 'whole' }) },
   summaryPhrase: (config) => `query ${hostOf(config.url)}`,
   editor: {
@@ -88,101 +100,23 @@ const firstVersion = defineBrick({
       remedy: 'Write a query. To send a mutation, use HTTP send after the Agree brick.',
     },
   },
-  execute: (context) => {
-    const { config, inputs, host } = context
-    return orFallback(context, { data: 'json' }, async () => {
-      const request = buildRequest(config, inputs.variables)
-      const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
-      return { data: readData(hostOf(request.url), parseLossless(body)) }
-    })
+  execute(context) {
+    const { config, inputs, host, explain } = context
+    const http = withAccess(host.http, config, { errorRules: errorRulesOf() })
+    const fetchData = async () => {
+      const wired = variablesOf(plainInputsOf(inputs).variables)
+      const data = await readAllPages(config, { ...config.variables, ...wired }, explain, async (query, variables) => {
+        const request = buildRequest({ ...config, query }, { ...wired, ...variables })
+        const { body } = await requestWithRetries(http, onlySecretsOf(textsOf(config), request), config)
+        return readData(hostOf(request.url), parseLossless(body))
+      })
+      return { data }
+    }
+    return orFallback(context, { data: 'json' }, fetchData, TYPED_FALLBACK)
   },
 })
 
-const IN_PAGES = { partialList: ['all'] }
-
-const pageLimit = ({ partialList, maxPages }: PagedGraphqlConfig): number => (partialList === 'all' ? maxPages : 1)
-
-const differs = () =>
-  'This version treats the first page of a list, such as a subgraph’s first 100 entities, as the whole list; version 2 fails or reads all pages.'
-
-const secondVersion = {
-  ...firstVersion,
-  version: 2,
-  earlier: [{ ...firstVersion, replaced: { differs } }],
-  config: pagedGraphqlConfig,
-  settingConditions: { ...firstVersion.settingConditions, maxPages: IN_PAGES, repeatedItems: IN_PAGES, statedTotal: IN_PAGES },
-  permissions: (config: PagedGraphqlConfig) => ({
-    ...firstVersion.permissions?.(config),
-    hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),
-  }),
-  limits: (config: PagedGraphqlConfig) => ioLimits(config, pageLimit(config)),
-  ...releasedTwice('graphql', queryAllPages),
-}
-
-const thirdVersion = requireExamples(secondVersion, {
-  execute: readingWith(STRICT_RULES, queryAllPages),
-  differs: (config: PagedGraphqlConfig, _, workflow) => (config.partialList === 'all' ? describeTotalRisk(config, workflow) : undefined),
-})
-
-const fourthVersion = ignoreEmptyErrors(thirdVersion, queryAllPages)
-
-/** Version 6 writes numbers in plain digits, reads its fallback as typed text, and replaces a token that a body rejects. */
-const sixthVersion = withPlainInputs(
-  addAccess(
-    { ...fourthVersion, check: ({ config }: { config: GraphqlConfig }) => checkSettings(config, PLAIN_RULES) },
-    { errorRules: () => errorRulesOf(), execute: readingWith(PLAIN_RULES, queryAllPages) },
-  ),
-)
-
-export default addPlainDigits<Brick, GraphqlConfig>(withTokenWarning(addAccess(fourthVersion)), () => 'json', sixthVersion)
-
-function checkSettings(config: GraphqlConfig, fallback?: FallbackOptions): ConfigIssue[] {
-  return [
-    ...checkUrl(config.url, 'url'),
-    ...checkQuery(config.query),
-    ...checkHeaders(config.headers),
-    ...checkAuth(config),
-    ...checkFallback(config, 'json', fallback),
-  ]
-}
-
-function queryAllPages(context: ExecuteContext<PagedGraphqlConfig, 'http'>, reading: Reading) {
-  const { config, inputs, host } = context
-  const fetchData = async () => {
-    const wired = variablesOf(inputs.variables)
-    const data = await readAllPages(config, { ...config.variables, ...wired }, reading, async (query, variables) => {
-      const request = buildRequest({ ...config, query }, { ...wired, ...variables })
-      const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
-      return readGatewayData(hostOf(request.url), parseLossless(body), reading)
-    })
-    return { data }
-  }
-  return orFallback(context, { data: 'json' }, fetchData, reading)
-}
-
-/** Some gateways send `errors` or `error` as an object or a text instead of the list that the specification requires. */
-function readGatewayData(host: string, response: Json, { ignoresEmptyErrors }: Reading): Json {
-  if (!isJsonObject(response) || Array.isArray(response.errors)) return readData(host, response)
-  const { data = null, errors = null, error = null } = response
-  const isEmpty = data !== null && !holdsErrorDetails([errors, error])
-  if (isEmpty && ignoresEmptyErrors) return data
-  const reported = ignoresEmptyErrors ? ([errors, error].find(holdsErrorDetails) ?? errors ?? error) : (errors ?? error)
-  if (!holdsError(reported)) return readData(host, response)
-  return readData(host, { errors: [{ message: writeJson(reported) }] }, isEmpty ? emptyErrorAdvice('GraphQL', 4) : undefined)
-}
-
-/** Extracts a response’s data, per section 7.1 of the GraphQL specification. Partial data with errors is rejected. */
-function readData(
-  host: string,
-  response: Json,
-  advice = { remedy: 'Try the query with the same variables in the endpoint’s own explorer.' },
-): Json {
-  const { data, errors } = isJsonObject(response) ? response : {}
-  const [first] = Array.isArray(errors) ? errors : []
-  if (first === undefined && data !== undefined && data !== null) return data
-  const message = isJsonObject(first) && typeof first.message === 'string' ? first.message : 'it gave neither data nor errors'
-  throw new Fault('graphql_errors', `${host} did not answer the query: ${message.replace(/\s+/g, ' ').slice(0, 200)}.`, advice)
-}
+const pageLimit = ({ partialList, maxPages }: GraphqlConfig): number => (partialList === 'all' ? maxPages : 1)
 
 function checkQuery(query: string): ConfigIssue[] {
   if (isQuery(query)) return []

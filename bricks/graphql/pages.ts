@@ -2,8 +2,7 @@ import { Fault, type Json, withoutSecrets, writeJson } from '../kit'
 import { findTotalMismatch, IGNORE_TOTAL, joinPages } from '../kit/http/join-pages'
 import { isJsonObject, type JsonObject, withValueAt } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
-import type { PagedGraphqlConfig } from './config'
+import type { GraphqlConfig } from './config'
 import { findFields, integerArgument, type QueryField, withArgument } from './field-arguments'
 import { findPartialLists, type PartialList } from './partial-lists'
 
@@ -12,7 +11,12 @@ const ITEM_KEYS = ['nodes', 'edges', 'items']
 type RunQuery = (query: string, variables: JsonObject) => Promise<Json>
 
 /** Runs the query, and refuses a list that is cut off or reads its other pages. @throws {Fault} `graphql_partial_list`. */
-export async function readAllPages(config: PagedGraphqlConfig, variables: JsonObject, reading: Reading, runQuery: RunQuery): Promise<Json> {
+export async function readAllPages(
+  config: GraphqlConfig,
+  variables: JsonObject,
+  explain: (reason: string) => void,
+  runQuery: RunQuery,
+): Promise<Json> {
   const readsAll = config.partialList === 'all'
   const query = readsAll && !config.query.includes('endCursor') ? config.query.replace(/\bpageInfo\s*\{/g, '$& endCursor ') : config.query
   let data = await runQuery(query, {})
@@ -45,18 +49,14 @@ export async function readAllPages(config: PagedGraphqlConfig, variables: JsonOb
       if (nested) throw partialList(nested, false)
       last = partial.find(({ keys }) => keys.join() === first.keys.join())
     }
-    if (reading.doubts === 'ignore') {
-      data = withValueAt(data, first.keys, values.reduce(append))
-      continue
-    }
     const itemKeys = itemKeysOf(values)
     const whole = join(values, (lists, keys) =>
       keys.length === 0 || itemKeys.includes(keys.join())
-        ? joinPages(lists, config, { code: 'graphql_partial_list', reading })
+        ? joinPages(lists, config, { code: 'graphql_partial_list', explain })
         : lists.flat(),
     )
     const startsLater = skipped > 0 || startsAtCursor(field, variables)
-    if (config.statedTotal !== 'ignore') checkTotalCount(first, values, whole, !startsLater, reading)
+    if (config.statedTotal !== 'ignore') checkTotalCount(first, values, whole, !startsLater)
     data = withValueAt(data, first.keys, whole)
   }
   return data
@@ -82,13 +82,6 @@ function join(values: Json[], joinLists: (lists: Json[][], keys: string[]) => Js
   return Object.fromEntries(Object.keys(last).map((key) => [key, join(fieldOfEach(values, key), joinLists, [...keys, key])]))
 }
 
-/** Joins two pages without the reader checks, which loses the earlier items if a page has null in place of its list. */
-function append(whole: Json | undefined, page: Json): Json {
-  if (Array.isArray(whole) && Array.isArray(page)) return [...whole, ...page]
-  if (!isJsonObject(whole) || !isJsonObject(page)) return page
-  return Object.fromEntries(Object.entries(page).map(([key, value]) => [key, append(whole[key], value)]))
-}
-
 const fieldOfEach = (values: Json[], key: string): Json[] => values.map((value) => (isJsonObject(value) ? (value[key] ?? null) : null))
 
 /** Whether the query itself starts behind a cursor, so that it does not ask for the whole list. */
@@ -98,7 +91,7 @@ function startsAtCursor({ args }: QueryField, variables: JsonObject): boolean {
 }
 
 /** Compares the items of a connection with the `totalCount` of its pages. @throws {Fault} `graphql_partial_list`. */
-function checkTotalCount({ keys }: PartialList, values: Json[], whole: Json, isWhole: boolean, reading: Reading): void {
+function checkTotalCount({ keys }: PartialList, values: Json[], whole: Json, isWhole: boolean): void {
   if (!isJsonObject(whole)) return
   const [key = ''] = itemKeysOf(values)
   const items = whole[key]
@@ -107,12 +100,11 @@ function checkTotalCount({ keys }: PartialList, values: Json[], whole: Json, isW
   const totals = fieldOfEach(values, 'totalCount').map((total) => (typeof total === 'number' && total > 0 ? total : undefined))
   const mismatch = findTotalMismatch(totals, { pages, count: items.length, isIndexed: false, isWhole })
   if (mismatch === undefined) return
-  const fault = new Fault('graphql_partial_list', `The totalCount of ${formatLocation(keys)} ${mismatch}.`, {
+  throw new Fault('graphql_partial_list', `The totalCount of ${formatLocation(keys)} ${mismatch}.`, {
     remedy: 'If the list changed while it was read, the next run may succeed. If the total is an estimate, set “Total in the response”.',
     retry: true,
     fixes: [IGNORE_TOTAL],
   })
-  raiseDoubt(reading, fault)
 }
 
 function cursorOf(list: PartialList): string {

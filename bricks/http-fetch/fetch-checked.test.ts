@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { Fault } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import httpFetch from '.'
-import v2 from './v2'
 
 const url = 'https://api.example.com/holdings'
 const serve = (first: object, later: object = {}, headers = {}) =>
@@ -36,9 +35,8 @@ it.each([
   { code: '50011', msg: 'Too many requests', data: [] },
   { cod: '404', message: 'city not found' },
   [{ jsonrpc: '2.0', error: { code: -32000 } }],
-])('refuses the error body %j, which version 2 accepts', async (body) => {
+])('refuses the error body %j', async (body) => {
   await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'http_error_body' })
-  expect((await runBrick(v2, { config: { url }, http: serve(body) })).outputs.body).toEqual(body)
 })
 
 it.each([

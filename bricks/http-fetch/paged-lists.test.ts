@@ -1,9 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
-import v3 from '.'
-import v1 from './v1'
-import v2 from './v2'
+import httpFetch from '.'
 
 const url = 'https://api.example.com/holdings'
 
@@ -26,23 +24,20 @@ const TOTALS = {
   header: () => ({}),
 }
 
-const layouts = fc
-  .record({
-    version: fc.constantFrom(1, 2, 3),
-    mode: fc.constantFrom('number', 'offset', 'cursor', 'link', 'header'),
-    shape: fc.constantFrom(...Object.keys(SHAPES)),
-    total: fc.constantFrom(...Object.keys(TOTALS)),
-    namesTotal: fc.boolean(),
-    base: fc.constantFrom(0, 1),
-    end: fc.constantFrom(null, '', 'LTE=', '-1'),
-    size: fc.integer({ min: 2, max: 5 }),
-    amounts: fc.array(fc.integer({ min: 100, max: 104 }), { maxLength: 20 }),
-  })
-  .filter(({ version, mode }) => version > 1 || (mode !== 'offset' && mode !== 'header'))
+const layouts = fc.record({
+  mode: fc.constantFrom('number', 'offset', 'cursor', 'link', 'header'),
+  shape: fc.constantFrom(...Object.keys(SHAPES)),
+  total: fc.constantFrom(...Object.keys(TOTALS)),
+  namesTotal: fc.boolean(),
+  base: fc.constantFrom(0, 1),
+  end: fc.constantFrom(null, '', 'LTE=', '-1'),
+  size: fc.integer({ min: 2, max: 5 }),
+  amounts: fc.array(fc.integer({ min: 100, max: 104 }), { maxLength: 20 }),
+})
 
 /** Reads a list from a source with the given layout. `change` alters the source’s list after its first reply. */
 async function read(layout, { change = (list) => list, config = {}, overstates = 0, skipsPage = false } = {}) {
-  const { version, mode, shape, total, namesTotal, base, end, size, amounts } = layout
+  const { mode, shape, total, namesTotal, base, end, size, amounts } = layout
   const original = amounts.map((amount, n) => SHAPES[shape](n, amount))
   const { http, asked } = fakeHttp((request) => {
     const list = asked.length > 1 ? change(original) : original
@@ -66,9 +61,9 @@ async function read(layout, { change = (list) => list, config = {}, overstates =
     maxPages: 20,
     endCursor: end ?? undefined,
     ...(mode === 'number' && base === 0 ? { firstPage: 0 } : {}),
-    ...(namesTotal && total === 'total' && version > 1 ? { totalPath: '$.total' } : {}),
+    ...(namesTotal && total === 'total' ? { totalPath: '$.total' } : {}),
   }
-  const result = await runBrick([v1, v2, v3][version - 1], { config: { ...settings, statedTotal: 'check', ...config }, http }).then(
+  const result = await runBrick(httpFetch, { config: { ...settings, ...config }, http }).then(
     ({ outputs }) => outputs.body,
     ({ code }) => code,
   )

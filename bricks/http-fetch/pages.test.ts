@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import httpFetch from '.'
-import v1 from './v1'
+import { migrate } from './migrate'
 
 const url = 'https://api.example.com/price?a=1'
 const holdings = [10, 20, 30, 40, 50].map((v) => ({ v }))
@@ -182,18 +183,7 @@ describe('the Link header', () => {
   })
 })
 
-describe('what did the same in version 1', () => {
-  const numbered = (at: URL) => {
-    const page = Number(at.searchParams.get('page'))
-    return { body: { data: page <= 3 ? [page, page * 10] : [] } }
-  }
-  it('reads numbers until a page is empty', async () => {
-    expect((await paged({ pages: 'number' }, numbered).ran).outputs).toEqual({ body: [1, 10, 2, 20, 3, 30], status: '200' })
-  })
-  it('refuses more pages than allowed, or ends there when that is chosen', async () => {
-    expect(await refusal({ pages: 'number', maxPages: 2 }, numbered)).toBe('too_many_pages')
-    expect((await paged({ pages: 'number', maxPages: 2, morePages: 'stop' }, numbered).ran).outputs.body).toEqual([1, 10, 2, 20])
-  })
+describe('the link to the next page', () => {
   it.each(['https://evil.com/more', '//evil.com/', 'http://api.example.com/', 'https://me:pw@api.example.com/', 'javascript:1'])(
     'never leads to %s',
     async (next) => {
@@ -203,23 +193,16 @@ describe('what did the same in version 1', () => {
   )
 })
 
-describe('a graph of version 1', () => {
-  const differs = (settings: Record<string, unknown>) => v1.replaced.differs(v1.config.parse({ url, ...settings }))
-  it('is told where version 2 reads otherwise', () => {
-    expect(differs({})).toContain('error body')
-    expect(differs({ pages: 'number', pageParam: 'offset' })).toContain('by 1 per page')
-    expect(differs({ pages: 'number' })).toContain('Version 3 fails')
-    expect(differs({ pages: 'link', nextPath: '$.next' })).toContain('as the whole list')
-  })
-  it('counts items after the upgrade, where its query field does', async () => {
+describe('migrated settings of version 1', () => {
+  const upgrade = (settings: Record<string, unknown>) => migrate(storedAt(1, { url, ...settings })).settings
+  it('count items where the query field does', async () => {
     const settings = { pages: 'number', pageParam: 'offset', firstPage: 0, maxPages: 20 }
-    const { ran } = paged(v1.replaced.upgrade(settings), byOffset())
+    const { ran } = paged(upgrade(settings), byOffset())
     expect((await ran).outputs.body).toEqual(holdings)
-    expect(v1.replaced.upgrade({ pages: 'number', pageParam: 'p' })).toEqual({ pages: 'number', pageParam: 'p' })
   })
-  it.each(['link', 'cursor'])('reads a list of one page after the upgrade, by %s', async (pages) => {
+  it.each(['link', 'cursor'])('read a list of one page by %s', async (pages) => {
     const settings = { pages, nextPath: '$.next', pageParam: 'after' }
-    const { ran } = paged(v1.replaced.upgrade(settings), () => ({ body: { data: holdings } }))
+    const { ran } = paged(upgrade(settings), () => ({ body: { data: holdings } }))
     expect((await ran).outputs.body).toEqual(holdings)
   })
 })

@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
-import v3 from '.'
-import v1 from './v1'
-import v2 from './v2'
+import httpFetch from '.'
 
 const url = 'https://api.example.com/report'
 const accounts = (...ids) => ids.map((id) => ({ id: `acc-${id}`, balance: id * 10 }))
 const byCursor = { pages: 'cursor', nextPath: '$.next', pageParam: 'after' }
 
-/** Runs a brick against a source that answers with `answer(n)` for the page or cursor n. Returns the items and reasons, or the fault. */
-function read(config, answer, brick = v3) {
+/** Runs the brick against a source that answers with `answer(n)` for the page or cursor n. Returns the items and reasons, or the fault. */
+function read(config, answer) {
   const { http } = fakeHttp((request) => {
     const { status = 200, headers = {}, ...body } = answer([...new URL(request.url).searchParams.values()].at(-1) ?? '0')
     return { status, headers, body: JSON.stringify(body) }
   })
-  return runBrick(brick, { config: { url, itemsPath: '$.data', ...config }, http }).then(
+  return runBrick(httpFetch, { config: { url, itemsPath: '$.data', ...config }, http }).then(
     ({ outputs, reasons }) => ({ items: outputs.body, reasons }),
     (fault) => fault,
   )
@@ -22,29 +20,26 @@ function read(config, answer, brick = v3) {
 const chain = (pages) => (at) => ({ next: Number(at) + 1 < pages.length ? String(Number(at) + 1) : null, ...pages[at] })
 const chainOf = (...lists) => chain(lists.map((data) => ({ data })))
 
-describe.each([v1, v2, v3])('version $version', (brick) => {
+describe('a fault with a fix', () => {
   it('offers to end the list at a cursor that the source rejects', async () => {
     const answer = (at) => (at === 'LTE=' ? { status: 400 } : chain([{ data: accounts(1) }, { data: accounts(2), next: 'LTE=' }])(at))
-    const fault = await read(byCursor, answer, brick)
+    const fault = await read(byCursor, answer)
     expect(fault).toMatchObject({ code: 'http_status', fixes: [{ settings: { endCursor: 'LTE=' } }] })
-    expect((await read({ ...byCursor, ...fault.fixes[0].settings }, answer, brick)).items).toEqual(accounts(1, 2))
+    expect((await read({ ...byCursor, ...fault.fixes[0].settings }, answer)).items).toEqual(accounts(1, 2))
   })
   it('names an item that is on two pages, and can count it once', async () => {
     const answer = chainOf(accounts(1, 2, 3), accounts(3, 4))
-    const fault = await read(byCursor, answer, brick)
+    const fault = await read(byCursor, answer)
     expect(fault).toMatchObject({ code: 'item_repeated', message: expect.stringContaining('id acc-3') })
-    expect((await read({ ...byCursor, ...fault.fixes[0].settings }, answer, brick)).items).toEqual(accounts(1, 2, 3, 4))
+    expect((await read({ ...byCursor, ...fault.fixes[0].settings }, answer)).items).toEqual(accounts(1, 2, 3, 4))
   })
   it.each([{ totalElements: 6 }, { totalPages: 3 }, { first: false }, { prev: '/report?page=0' }, { headers: { 'x-total-count': '6' } }])(
     'notices by %j that page 0 was skipped',
     async (sign) => {
       const answer = (at) => ({ data: accounts(1, 2, 3, 4, 5, 6).slice(at * 2, at * 2 + 2), ...sign })
-      // Earlier versions take a count alone for a doubt, unless the settings ask for the check.
-      const { reasons = [] } = await read({ pages: 'number' }, answer, brick)
-      expect(reasons.join().includes('reads it anyway')).toBe(brick.version < 4 && !('first' in sign || 'prev' in sign))
-      const fault = await read({ pages: 'number', statedTotal: 'check' }, answer, brick)
+      const fault = await read({ pages: 'number' }, answer)
       expect(fault.code).toBe('list_incomplete')
-      expect((await read({ pages: 'number', ...fault.fixes[0].settings }, answer, brick)).items).toHaveLength(6)
+      expect((await read({ pages: 'number', ...fault.fixes[0].settings }, answer)).items).toHaveLength(6)
     },
   )
 })

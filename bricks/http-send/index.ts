@@ -14,8 +14,8 @@ import {
   secretNames,
   withAuth,
 } from '../kit'
-import { accessConditions } from '../kit/access/add-access'
 import { checkAccess } from '../kit/access/check-access'
+import { accessConditions } from '../kit/access/conditions'
 import { receiptRulesOf } from '../kit/access/error-rules'
 import { accessPermissions, withAccess } from '../kit/access/with-access'
 import { bodyOf, bodyPreview } from '../kit/http/body'

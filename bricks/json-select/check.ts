@@ -1,11 +1,23 @@
 import { type ConfigIssue, compilePath, Fault } from '../kit'
-import type { CheckedSelectConfig } from './config'
+import type { JsonSelectConfig } from './config'
 import { convert } from './convert'
 import { defaultResult, readDefault } from './select'
 import { standardDefault, standardResult, withStandardDefaults } from './typed-defaults'
 
-/** Reports a path that does not parse, and defaults that do not fit the type. */
-export function checkSettings(config: CheckedSelectConfig): ConfigIssue[] {
+/** Reports a path that does not parse, and defaults that cannot be read or do not fit the type. */
+export function checkSettings(config: JsonSelectConfig): ConfigIssue[] {
+  const faults = {
+    itemDefault: config.ifMissing === 'default' && faultOf(() => standardDefault(config.itemDefault, config)),
+    defaultValue: config.ifNone === 'default' && faultOf(() => standardResult(config)),
+  }
+  const issues = Object.entries(faults).flatMap(([path, fault]) =>
+    fault ? [{ code: 'bad_default', path, message: `The default cannot be read. ${fault.message} ${fault.remedy}` }] : [],
+  )
+  return issues.length > 0 ? issues : checkStandardSettings(withStandardDefaults(config))
+}
+
+/** Checks settings whose defaults have their standard spelling. */
+function checkStandardSettings(config: JsonSelectConfig): ConfigIssue[] {
   const issues: ConfigIssue[] = []
   const badPath = faultOf(() => compilePath(config.path))
   if (badPath) issues.push({ code: badPath.code, message: badPath.message, path: 'path' })
@@ -22,18 +34,6 @@ export function checkSettings(config: CheckedSelectConfig): ConfigIssue[] {
       fix: { title: 'Take all matches', path: 'take', value: 'all' },
     })
   return issues
-}
-
-/** Like {@link checkSettings}, for the versions that read their defaults as typed text. A refusal says why. */
-export function checkTypedSettings(config: CheckedSelectConfig): ConfigIssue[] {
-  const faults = {
-    itemDefault: config.ifMissing === 'default' && faultOf(() => standardDefault(config.itemDefault, config)),
-    defaultValue: config.ifNone === 'default' && faultOf(() => standardResult(config)),
-  }
-  const issues = Object.entries(faults).flatMap(([path, fault]) =>
-    fault ? [{ code: 'bad_default', path, message: `The default cannot be read. ${fault.message} ${fault.remedy}` }] : [],
-  )
-  return issues.length > 0 ? issues : checkSettings(withStandardDefaults(config))
 }
 
 function faultOf(attempt: () => unknown): Fault | undefined {

@@ -1,9 +1,12 @@
 import * as z from 'zod'
 import { unitSetting } from '../kit'
+import { confirmedSetting } from '../kit/confirmed/reader'
 import { fillValuesSetting } from '../kit/numbers/fill-values'
 
-/** Settings of the JSON select brick. */
-export const jsonSelectConfig = z.object({
+const defaultSetting = () => z.string().max(2000).default('')
+
+/** The settings that select a value while no source is confirmed. */
+export const manualConfig = z.object({
   path: z.string().min(1).max(2000).default('$.price').meta({
     title: 'Path',
     widget: 'path',
@@ -12,14 +15,20 @@ export const jsonSelectConfig = z.object({
     description: 'A JSONPath expression (RFC 9535).',
   }),
   as: z
-    .enum(['decimal', 'text', 'bool', 'time', 'account', 'json', 'same'])
+    .enum(['decimal', 'text', 'bool', 'time', 'address', 'bytes', 'account', 'json', 'same'])
     .default('decimal')
     .meta({
       title: 'Read as',
       widget: 'select',
-      names: { account: 'Substrate account' },
+      names: { address: 'EVM address', account: 'Substrate account' },
       description: '“same” keeps the type that the field has in a record.',
     }),
+  size: z.int().min(1).max(4096).optional().meta({
+    title: 'Size',
+    widget: 'number',
+    unit: 'bytes',
+    description: 'The required number of bytes, such as 32. Leave empty to accept any size.',
+  }),
   unit: unitSetting().meta({ title: 'Unit', widget: 'text', placeholder: 'USD', description: 'The unit of the decimal, such as USD.' }),
   scale: z.int().min(0).max(36).optional().meta({
     title: 'Round to',
@@ -52,15 +61,6 @@ export const jsonSelectConfig = z.object({
       description: 'Totals and subtotals, which a sum would count twice.',
       advanced: true,
     }),
-})
-
-/** The settings that every version has, with defaults applied. */
-export type JsonSelectConfig = Omit<CheckedSelectConfig, 'ifMissing' | 'itemDefault' | 'ifNone' | 'defaultValue'>
-
-const defaultSetting = () => z.string().max(2000).default('')
-
-/** Settings from version 3 on, which add what to do with missing data. */
-export const checkedSelectConfig = jsonSelectConfig.extend({
   ifMissing: z
     .enum(['fail', 'skip', 'default'])
     .default('fail')
@@ -85,32 +85,26 @@ export const checkedSelectConfig = jsonSelectConfig.extend({
   defaultValue: defaultSetting().meta({ title: 'Default value', widget: 'text', placeholder: '0', advanced: true }),
 })
 
-const { path, as, ...laterSettings } = checkedSelectConfig.shape
-
-/** Settings from version 7 on, which also reads EVM addresses and bytes. */
-export const hexSelectConfig = z.object({
-  path,
-  as: z
-    .enum(['decimal', 'text', 'bool', 'time', 'address', 'bytes', 'account', 'json', 'same'])
-    .default('decimal')
-    .meta({ ...as.meta(), names: { address: 'EVM address', account: 'Substrate account' } }),
-  size: z.int().min(1).max(4096).optional().meta({
-    title: 'Size',
-    widget: 'number',
-    unit: 'bytes',
-    description: 'The required number of bytes, such as 32. Leave empty to accept any size.',
+/** Settings of the JSON select brick. */
+export const jsonSelectConfig = manualConfig.extend({
+  confirmed: confirmedSetting(),
+  textAs: z
+    .enum(['address', 'bytes32', 'time'])
+    .optional()
+    .meta({
+      title: 'Read confirmed text as',
+      widget: 'select',
+      placeholder: 'text',
+      names: { address: 'EVM address', bytes32: '32 bytes' },
+      description: 'For a confirmed source whose value is text. A time needs its zone, or must be a Unix time.',
+      advanced: true,
+    }),
+  mayBeEmpty: z.boolean().optional().meta({
+    title: 'May be empty',
+    widget: 'toggle',
+    description: 'For a confirmed field that is filled in later. While it is empty, the value is null and the run does not fail.',
   }),
-  ...laterSettings,
 })
 
-/** Settings from version 3 on, with defaults applied. */
-export type CheckedSelectConfig = z.output<typeof hexSelectConfig>
-
-/** The settings that apply to only one choice of “Read as”, in every version. */
-export const TYPE_SETTINGS = {
-  unit: { as: ['decimal'] },
-  scale: { as: ['decimal'] },
-  fillValues: { as: ['decimal'] },
-  totals: { as: ['decimal'], take: ['all'] },
-  timeUnit: { as: ['time'] },
-}
+/** Settings of the JSON select brick, with defaults applied. */
+export type JsonSelectConfig = z.output<typeof jsonSelectConfig>

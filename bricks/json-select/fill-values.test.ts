@@ -19,13 +19,9 @@ it.each([
   ['[12.6,-999]', { ...last, take: 'all' }, ['12.6', '-999']],
   ['[-1200,300,-999]', last, '-999'],
 ])('%s with %j gives %j', async (text, config, expected) => {
-  const resultOf = (brick) =>
-    runBrick(brick, { config, inputs: { json: parseLossless(text) } }).then(
-      ({ outputs, reasons }) => (reasons.join().includes('reads it anyway') ? 'warning' : outputs.value),
-      ({ code }) => code,
-    )
-  expect(await resultOf(jsonSelect)).toEqual(expected)
-  // Versions 1 to 3 refuse only if the settings ask for it.
-  for (const brick of jsonSelect.earlier)
-    expect(await resultOf(brick)).toEqual(expected === 'fill_value' && !config.fillValues && brick.version < 4 ? 'warning' : expected)
+  const result = await runBrick(jsonSelect, { config, inputs: { json: parseLossless(text) } }).then(
+    ({ outputs }) => outputs.value,
+    ({ code }) => code,
+  )
+  expect(result).toEqual(expected)
 })

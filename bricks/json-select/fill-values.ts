@@ -1,27 +1,26 @@
 import { canonicalDecimal, decimalLiteral, type Json } from '../kit'
 import { fillWarning, isFillCandidate, judgeFillValues, selectedFillFault } from '../kit/numbers/fill-values'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { unicodePattern } from '../kit/standards/unicode/pattern'
 import type { JsonSelectConfig } from './config'
 
 const NUMBER = /^[+-]?\d{1,40}(?:\.\d{1,40})?(?:e[+-]?\d\d?)?$/i
 
 /**
- * Returns the matches without the fill values that the settings skip. `ownDefault` is a default from the settings, which is never one.
+ * Returns the matches without the fill values that the settings skip. The default for an item is never one.
  * @throws {Fault} `fill_value` if one would be output.
  */
 export function checkFillValues(
   found: readonly Json[],
-  { as, take, path, fillValues }: JsonSelectConfig,
+  { as, take, path, fillValues, itemDefault }: JsonSelectConfig,
   reading: Reading,
-  ownDefault?: string,
 ): readonly Json[] {
   if (as !== 'decimal' || fillValues === 'keep' || (take === 'one' && found.length > 1)) return found
   // A list keeps its fill values unless the settings say otherwise, because the List brick may deal with them.
   const onlyWarns = take === 'all' && fillValues === undefined
   const numberOf = (value: Json): string => {
     const literal = decimalLiteral(value)?.trim() ?? ''
-    return value !== ownDefault && NUMBER.test(literal) ? canonicalDecimal(literal) : ''
+    return value !== itemDefault && NUMBER.test(literal) ? canonicalDecimal(literal) : ''
   }
   const name = unicodePattern(/[\p{L}_%]+(?=[^\p{L}_%]*$)/u).exec(path.replace(/\[\?[^\]]*\]/g, ''))?.[0] ?? ''
   const isCandidate = (number: string) => isFillCandidate(number, found.length === 1 || onlyWarns ? name : '')
@@ -36,10 +35,7 @@ export function checkFillValues(
   const fill = chosen.find((number) => fills.has(number))
   if (fill === undefined || onlyWarns) return found
   const rest = found.filter((value) => !fills.has(numberOf(value)))
-  if (fillValues !== 'leave-out' || rest.length === 0) {
-    raiseDoubt(reading, selectedFillFault(fill, `“${path}”`, rest.length > 0))
-    return found
-  }
+  if (fillValues !== 'leave-out' || rest.length === 0) throw selectedFillFault(fill, `“${path}”`, rest.length > 0)
   reading.explain(`${found.length - rest.length} of ${found.length} values were skipped as fill values`)
   return rest
 }

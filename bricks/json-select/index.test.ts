@@ -27,14 +27,10 @@ describe('decimals', () => {
   })
 })
 
-it('takes members in the order of the source; version 1 goes on with whole numbers first, and says so', async () => {
+it('takes members in the order of the source', async () => {
   const inputs = { json: parseLossless('{"b":1,"2025":2,"2024":3}') }
   const config = { path: '$.*', take: 'all' }
-  const [first] = jsonSelect.earlier
   expect((await runBrick(jsonSelect, { config, inputs })).outputs.value).toEqual(['1', '2', '3'])
-  expect(first && (await runBrick(first, { config, inputs })).outputs.value).toEqual(['3', '2', '1'])
-  expect(first?.replaced?.differs(jsonSelect.config.parse(config), config)).toContain('source’s order')
-  expect(first?.replaced?.differs(jsonSelect.config.parse({ as: 'text', path: '$.a' }), {})).toBeUndefined()
 })
 
 describe('other types', () => {

@@ -1,69 +1,70 @@
-import { compilePath, defineBrick, type ExecuteContext, formatType, type InputTypes, keysOfPath, type Value, type WireType } from '../kit'
-import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
+import { compilePath, defineBrick } from '../kit'
+import { describeSelection, fieldName } from '../kit/confirmed/describe'
+import { checkConfirmed, confirmedCardRows, confirmedOutputs, namingEmptyResponse, unlessConfirmed } from '../kit/confirmed/reader'
+import { TEXT_TYPES } from '../kit/confirmed/text-types'
 import { pathName } from '../kit/json/path-name'
-import { PREVIEW, type Reading, readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
-import { checkSettings, checkTypedSettings } from './check'
-import { type CheckedSelectConfig, checkedSelectConfig, hexSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
-import { withConfirmedText } from './confirmed-text'
-import { withConstantWarning } from './constant-exponents'
-import { typeOfChoice } from './convert'
-import { earlierVersions } from './earlier'
-import { withEmptyValues } from './empty-value'
+import { PREVIEW, readingOf } from '../kit/reading'
+import { checkSettings } from './check'
+import { jsonSelectConfig, manualConfig } from './config'
+import { findStrayOption, selectConfirmed, typeOfText } from './confirmed'
+import { migrate } from './migrate'
 import { select } from './select'
 import { settingRoles } from './setting-roles'
 import { asJson } from './take-from'
-import { withStandardDefaults } from './typed-defaults'
-import { withTextTypes } from './typed-value'
+import { typeOf } from './value-type'
 
-/** The type of one selected value. */
-function typeOf(config: JsonSelectConfig, inputs: InputTypes): string {
-  const { as, unit, scale } = config
-  if (as === 'same') return formatType(typeAt(inputs.json, keysOfPath(config.path)))
-  if (as !== 'decimal' || unit === '') return typeOfChoice(config)
-  return scale === undefined ? `decimal(${unit})` : `decimal(${unit},${scale})`
-}
-
-const JSON_TYPE: WireType = { kind: 'json' }
-
-/** Returns the type at a path of keys and indices within a type, or `json` if it is not known. */
-function typeAt(type: WireType = JSON_TYPE, keys: readonly (string | number)[] | undefined): WireType {
-  const [key, ...rest] = keys ?? ['']
-  if (key === undefined) return type
-  if (type.kind === 'optional') return typeAt(type.of, keys)
-  if (type.kind === 'list' && typeof key === 'number') return typeAt(type.of, rest)
-  if (type.kind === 'record' && typeof key === 'string' && Object.hasOwn(type.fields, key)) return typeAt(type.fields[key], rest)
-  return JSON_TYPE
-}
-
+const AS_DECIMAL = { as: ['decimal'] }
 const MULTI_MATCH_ONLY = { take: ['first', 'last', 'all'] }
 
-const jsonSelect = defineBrick({
+export default defineBrick({
   id: 'json-select',
-  version: 4,
+  version: 7,
+  migrate,
   kind: 'transform',
   title: 'JSON select',
   summary: 'Selects a value from JSON by its path and converts it to a type.',
   keywords: ['jsonpath', 'jq', 'field', 'pick', 'extract', 'parse'],
   icon: 'braces',
   needs: [],
-  config: checkedSelectConfig,
+  config: jsonSelectConfig,
+  refusesExamples: true,
   settingConditions: {
-    ...TYPE_SETTINGS,
-    ifMissing: MULTI_MATCH_ONLY,
-    itemDefault: { ...MULTI_MATCH_ONLY, ifMissing: ['default'] },
-    defaultValue: { ifNone: ['default'] },
+    ...unlessConfirmed(manualConfig, {
+      size: { as: ['bytes'] },
+      unit: AS_DECIMAL,
+      scale: AS_DECIMAL,
+      fillValues: AS_DECIMAL,
+      totals: { ...AS_DECIMAL, take: ['all'] },
+      timeUnit: { as: ['time'] },
+      ifMissing: MULTI_MATCH_ONLY,
+      itemDefault: { ...MULTI_MATCH_ONLY, ifMissing: ['default'] },
+      defaultValue: { ifNone: ['default'] },
+    }),
+    // Confirming a source sets these two, so the form shows each only once it has a value.
+    textAs: { textAs: Object.keys(TEXT_TYPES) },
+    mayBeEmpty: { mayBeEmpty: ['true', 'false'] },
   },
   inputs: { json: { title: 'JSON', accepts: ['json', 'record{}'] } },
   outputs({ config, inputs }) {
-    const type = typeOf(config, inputs)
-    return { value: config.take === 'all' ? `list<${type}>` : type }
+    const selectedType = () => (config.take === 'all' ? `list<${typeOf(config, inputs)}>` : typeOf(config, inputs))
+    const outputs = config.confirmed ? confirmedOutputs(config.confirmed, inputs.json, typeOfText(config)) : { value: selectedType() }
+    if (!config.mayBeEmpty) return outputs
+    return Object.fromEntries(Object.entries(outputs).map(([port, type]) => [port, type.endsWith('?') ? type : `${type}?`]))
   },
-  check: ({ config }) => checkSettings(config),
+  check({ config }) {
+    const strayOption = findStrayOption(config)
+    if (strayOption) return [strayOption]
+    return config.confirmed ? checkConfirmed(config.confirmed, config, manualConfig) : checkSettings(config)
+  },
   data: {
     settingRoles,
-    keepsWhole: ({ path }) => pathName(path) === '',
-    // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
-    itemUse: ({ path, take }) => (take !== 'all' ? 'picks' : /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'),
+    keepsWhole: ({ path, confirmed }) => !confirmed && pathName(path) === '',
+    itemUse({ path, take, confirmed }) {
+      if (confirmed) return undefined
+      if (take !== 'all') return 'picks'
+      // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
+      return /\[\s*[-\d:?]/.test(path) ? 'filters' : 'passes'
+    },
     itemFilter({ path, take }) {
       const query = compilePath(path)
       // A single match is no list, so the items that were tested are not the rows of the result.
@@ -71,15 +72,20 @@ const jsonSelect = defineBrick({
       return { text: path, fields: query.filteredFields(), absent, readsOnlyFields: take === 'all' && query.selectsItemsByName() }
     },
     previewSelection: (config, json) => select(asJson(json), config, PREVIEW).value,
-    outputName: ({ path }) => pathName(path),
+    outputName: ({ path, confirmed }) => (confirmed ? fieldName(confirmed.value.path) : pathName(path)),
   },
-  summaryPhrase: ({ path }) => `select ${pathName(path) || 'the whole response'}`,
+  summaryPhrase: ({ path, confirmed }) =>
+    confirmed ? `read ${describeSelection(confirmed)}` : `select ${pathName(path) || 'the whole response'}`,
   editor: {
-    subtitle: ({ path }) => path,
-    rows: (config) => [
-      { label: 'Path', value: config.path },
-      { label: 'Read as', value: config.as === 'same' ? 'same type' : typeOf(config, {}) },
-    ],
+    autoWireHints: { aside: ['time'] },
+    subtitle: ({ path, confirmed }) => (confirmed ? describeSelection(confirmed) : path),
+    rows(config) {
+      if (config.confirmed) return confirmedCardRows(config.confirmed, typeOfText(config) && config.textAs)
+      return [
+        { label: 'Path', value: config.path },
+        { label: 'Read as', value: config.as === 'same' ? 'same type' : typeOf(config, {}) },
+      ]
+    },
   },
   codes: {
     item_missing: {
@@ -93,35 +99,9 @@ const jsonSelect = defineBrick({
       remedy: 'Enter a value of that type, such as 0 for a decimal.',
     },
   },
-  execute: readingWith(STRICT_RULES, ({ config, inputs }, reading) => select(asJson(inputs.json), config, reading)),
-})
-
-const READER = { port: 'json', open: (input: Value | undefined) => ({ tree: asJson(input) }), differs: () => undefined }
-
-const { earlier = [], ...v6 } = withConfirmedSource({ ...jsonSelect, refusesExamples: true, earlier: earlierVersions(jsonSelect) }, READER)
-
-const selectTyped = (json: Value | undefined, config: CheckedSelectConfig, reading: Reading) =>
-  select(asJson(json), withStandardDefaults(config), reading)
-
-/** Version 7 also reads EVM addresses and bytes, keeps a number’s plain digits as text, and reads its defaults as typed text. */
-const v7 = withConfirmedSource(
-  {
-    ...jsonSelect,
-    refusesExamples: true,
-    config: hexSelectConfig,
-    settingConditions: { ...jsonSelect.settingConditions, size: { as: ['bytes'] } },
-    check: ({ config }) => checkTypedSettings(config),
-    data: { ...jsonSelect.data, previewSelection: (config, json) => selectTyped(json, config, { ...PREVIEW, exponents: 'expand' }).value },
-    execute: readingWith(
-      { ...STRICT_RULES, exponents: 'expand' },
-      ({ config, inputs }: ExecuteContext<CheckedSelectConfig, never>, reading) => selectTyped(inputs.json, config, reading),
-    ),
+  execute(context) {
+    const { config, inputs } = context
+    if (config.confirmed) return selectConfirmed(config.confirmed, context)
+    return namingEmptyResponse(inputs.json, () => select(asJson(inputs.json), config, readingOf(context)))
   },
-  READER,
-)
-
-export default {
-  ...withEmptyValues(withTextTypes(withConfirmedText(v7, 'expand'))),
-  version: 7,
-  earlier: [...earlier, v6].map((brick) => withConstantWarning(withConfirmedText(brick, 'warn'))),
-}
+})

@@ -34,12 +34,10 @@ it.each([
   [[{ price: 5 }, { price: 999.99 }], { ...all, path: '$[*].price' }, '5,999.99'],
   [days, { path: '$..xxa', take: 'first' }, '117 with a warning'],
   [days, { path: '$..usd', take: 'first' }, '1.1'],
-])('checks the items of list %# in every version', async (json, config, expected) => {
-  for (const brick of [jsonSelect, ...jsonSelect.earlier]) {
-    const result = await runBrick(brick, { config, inputs: { json } }).then(
-      ({ outputs, reasons }) => `${outputs.value}${reasons.some((reason) => reason.startsWith('Warning')) ? ' with a warning' : ''}`,
-      ({ code }) => code,
-    )
-    expect(result).toBe(expected)
-  }
+])('checks the items of list %#', async (json, config, expected) => {
+  const result = await runBrick(jsonSelect, { config, inputs: { json } }).then(
+    ({ outputs, reasons }) => `${outputs.value}${reasons.some((reason) => reason.startsWith('Warning')) ? ' with a warning' : ''}`,
+    ({ code }) => code,
+  )
+  expect(result).toBe(expected)
 })

@@ -1,7 +1,7 @@
 import { decimalLiteral, type Json, type PathMatch } from '../kit'
 import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
-import { combinesItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { hasLetter } from '../kit/standards/unicode/pattern'
 import { describeOlderRow, isDate } from '../kit/tables/row-times'
 import { ALL_ITEMS, isTotalLabel } from '../kit/tables/total-labels'
@@ -16,7 +16,7 @@ const MAX_LABELS = 12
 const MAX_LABEL_DEPTH = 3
 
 /** Whether the settings take numbers from the items of a list, which {@link checkItems} then checks. */
-export const readsItems = ({ as, take }: JsonSelectConfig): boolean => as === 'decimal' && take !== 'one'
+const readsItems = ({ as, take }: JsonSelectConfig): boolean => as === 'decimal' && take !== 'one'
 
 /**
  * Checks the matches against the items that they come from, and returns those to leave out as totals. They are never left out unasked,
@@ -55,23 +55,21 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
     return { match, cells: [keys.join(' '), decimalLiteral(value) ?? '', ...labels] }
   })
   if (!rows.some(({ cells }) => cells.some((text) => isTotalLabel(text) || ALL_ITEMS.test(text)))) return new Set()
-  const found = [...findingsOf({ rows, table: rows, column: 1 }, reading)].filter(
-    // Versions 1 to 3 keep a subtotal that only the table’s total reveals, as they did when they were released.
-    ([, { role, isItem }]) => role === 'total' || role === 'likely' || (isItem === false && reading.refusesPickedTotals),
+  const found = [...findingsOf({ rows, table: rows, column: 1 })].filter(
+    ([, { role, isItem }]) => role === 'total' || role === 'likely' || isItem === false,
   )
   const [row, finding] = found.find(([, { role }]) => role === 'total') ?? found[0] ?? []
   if (!row) return new Set()
   const describe = ({ match, cells: [key, number, label] }: typeof row) =>
     `${formatLocation(match.location)} (“${`${label ?? key} ${number}`.trim().slice(0, 60)}”)`
   if (totals === 'leave-out') {
-    const sum = reading.dropsSums ? undefined : found.find(([, { isSumOnly }]) => isSumOnly)
+    const sum = found.find(([, { isSumOnly }]) => isSumOnly)
     if (sum) throw totalRowFault(describe(sum[0]), sum[1])
     reading.explain(`${found.length} of ${rows.length} values were left out as totals, such as ${describe(row)}`)
     return new Set(found.map(([{ match }]) => match))
   }
-  const isAddedToParts = found.some(([, { isProven }]) => isProven) && combinesItems(reading, true)
-  if (finding?.role === 'total') raiseDoubt(reading, totalRowFault(describe(row), finding), isAddedToParts)
-  else reading.explain(mayBeTotalWarning(describe(row), finding))
+  if (finding?.role === 'total') throw totalRowFault(describe(row), finding)
+  reading.explain(mayBeTotalWarning(describe(row), finding))
   return new Set()
 }
 

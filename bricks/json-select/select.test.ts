@@ -59,9 +59,3 @@ it('does not take the item before the last one for the last', async () => {
 it('refuses a missing path even if an empty list is allowed', async () => {
   await expect(select('{}', BALANCES, { ifNone: 'empty' })).rejects.toMatchObject({ code: 'path_missing' })
 })
-
-it.each(jsonSelect.earlier.slice(0, 2))('keeps the result of version $version, with a warning', async (brick) => {
-  const config = { path: BALANCES, take: 'all' }
-  expect((await runBrick(brick, { config, inputs: { json: parseLossless(wallets) } })).outputs.value).toEqual(['10', '30'])
-  expect(brick.replaced?.differs(brick.config.parse(config), config)).toContain('drops items')
-})

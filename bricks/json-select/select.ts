@@ -4,11 +4,12 @@ import { quoteList } from '../kit/documents/quote-list'
 import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation, type PathGap } from '../kit/json/json-path-gaps'
 import { keysOf } from '../kit/json/key-order'
-import type { Reading } from '../kit/releases/reader-rules'
-import type { CheckedSelectConfig } from './config'
+import type { Reading } from '../kit/reading'
+import type { JsonSelectConfig } from './config'
 import { convert } from './convert'
 import { checkItems } from './items'
 import { selectFromMatches } from './take-from'
+import { withStandardDefaults } from './typed-defaults'
 
 type Entry = PathMatch | PathGap
 type Explain = (reason: string) => void
@@ -17,7 +18,8 @@ type Explain = (reason: string) => void
  * Selects values, and refuses missing data unless the settings say what to do with it.
  * @throws {Fault} `path_missing`, `item_missing`, `path_ambiguous`, `total_row`, and the faults of `convert`.
  */
-export function select(json: Json, config: CheckedSelectConfig, reading: Reading): PortValues {
+export function select(json: Json, settings: JsonSelectConfig, reading: Reading): PortValues {
+  const config = withStandardDefaults(settings)
   const { explain } = reading
   // A filter that picks one item is a lookup, for which the other items do not matter.
   const found = compilePath(config.path)
@@ -39,10 +41,10 @@ export function select(json: Json, config: CheckedSelectConfig, reading: Reading
 const isGap = (entry: Entry): entry is PathGap => 'gap' in entry
 
 /** Null is a value of its own in JSON. It counts as missing for other types, and when missing items are skipped or replaced. */
-const isMissing = (entry: Entry, { as, ifMissing }: CheckedSelectConfig): boolean =>
+const isMissing = (entry: Entry, { as, ifMissing }: JsonSelectConfig): boolean =>
   isGap(entry) || (entry.value === null && (ifMissing !== 'fail' || (as !== 'json' && as !== 'same')))
 
-function allValues(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Json[] {
+function allValues(entries: readonly Entry[], config: JsonSelectConfig, explain: Explain): Json[] {
   const missing = entries.filter((entry) => isMissing(entry, config))
   if (missing.length > 0) {
     if (config.ifMissing === 'fail') throw itemMissing(missing, entries.length)
@@ -60,7 +62,7 @@ function allValues(entries: readonly Entry[], config: CheckedSelectConfig, expla
  * Returns the matches from which a single value is taken. A missing value matters only for the first or last item, because its neighbour
  * would be taken instead.
  */
-function candidates(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Json[] {
+function candidates(entries: readonly Entry[], config: JsonSelectConfig, explain: Explain): Json[] {
   const matches = entries.flatMap((entry) => (isGap(entry) ? [] : [entry.value]))
   const usesDefault = config.ifNone === 'default'
   if (matches.length === 0 || (usesDefault && matches.every((value) => value === null))) return []
@@ -73,7 +75,7 @@ function candidates(entries: readonly Entry[], config: CheckedSelectConfig, expl
   return matches
 }
 
-function withoutMatch(json: Json, entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Value {
+function withoutMatch(json: Json, entries: readonly Entry[], config: JsonSelectConfig, explain: Explain): Value {
   const absent = entries.find(isGap)
   const isAll = config.take === 'all'
   if (config.ifNone === 'default') {
@@ -99,7 +101,7 @@ function withoutMatch(json: Json, entries: readonly Entry[], config: CheckedSele
   })
 }
 
-/** Names the fields beside a missing one. They are in the remedy, because the fault’s message is part of a released result. */
+/** Names the fields beside a missing one. */
 function listFields(json: Json, { parent }: PathGap): string {
   const value = parent && find({ tree: json }, parent).value
   const fields = isJsonObject(value) ? quoteList(keysOf(value)) : ''
@@ -119,11 +121,10 @@ function itemMissing(missing: readonly Entry[], count: number): Fault {
 }
 
 /** Parses the text of a default. @throws {Fault} `not_json`. */
-export const readDefault = (text: string, { as }: CheckedSelectConfig): Json =>
-  as === 'json' || as === 'same' ? parseLossless(text) : text
+export const readDefault = (text: string, { as }: JsonSelectConfig): Json => (as === 'json' || as === 'same' ? parseLossless(text) : text)
 
 /** The result when nothing matches. If all matches are taken, the default is a JSON list or its only item. */
-export function defaultResult(config: CheckedSelectConfig): Value {
+export function defaultResult(config: JsonSelectConfig): Value {
   const text = config.defaultValue
   if (config.take !== 'all') return convert(readDefault(text, config), config)
   const parsed = text.trimStart().startsWith('[') ? parseLossless(text) : readDefault(text, config)

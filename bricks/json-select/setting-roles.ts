@@ -1,9 +1,9 @@
 import { compilePath } from '../kit'
 import type { SettingRoles } from '../kit/definition/data'
-import type { CheckedSelectConfig } from './config'
+import type { JsonSelectConfig } from './config'
 
 /** A filter of all matches only chooses among rows. Taking one of several matches may instead choose the field or the table that is read. */
-export function settingRoles(config: CheckedSelectConfig): SettingRoles {
+export function settingRoles(config: JsonSelectConfig): SettingRoles {
   const { path, take, ifMissing, ifNone, totals, ...reading } = config
   const keepsValues = config.as === 'json' || config.as === 'same'
   const query = compilePath(path)

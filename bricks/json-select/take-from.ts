@@ -1,7 +1,6 @@
 import { Fault, type Json, type PortValues, type Value } from '../kit'
 import { withPlainNumbers } from '../kit/json/plain-numbers'
-import { warnOfExponent } from '../kit/releases/plain-digits'
-import type { Reading } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import type { JsonSelectConfig } from './config'
 import { convert } from './convert'
 import { checkFillValues } from './fill-values'
@@ -10,15 +9,11 @@ import { checkFillValues } from './fill-values'
  * Selects among the matches as the settings say, and converts them to the configured type. @throws {Fault} `path_missing`,
  * `path_ambiguous`, `fill_value`.
  */
-export function selectFromMatches(
-  matches: readonly Json[],
-  config: JsonSelectConfig & { itemDefault?: string },
-  reading: Reading,
-): PortValues {
-  const found = checkFillValues(matches, config, reading, config.itemDefault)
+export function selectFromMatches(matches: readonly Json[], config: JsonSelectConfig, reading: Reading): PortValues {
+  const found = checkFillValues(matches, config, reading)
   if (config.take === 'all') {
     reading.explain(`${found.length} values match ${config.path}`)
-    return { value: convertAll(found, config, reading) }
+    return { value: convertAll(found, config) }
   }
   const chosen = config.take === 'last' ? found.at(-1) : found[0]
   if (chosen === undefined)
@@ -29,14 +24,11 @@ export function selectFromMatches(
     throw new Fault('path_ambiguous', `${found.length} values match “${config.path}”.`, {
       remedy: 'Use a narrower path, or set “If several match” under More settings. “all” outputs a list.',
     })
-  return { value: convertAll([chosen], config, reading)[0] ?? null }
+  return { value: convertAll([chosen], config)[0] ?? null }
 }
 
-function convertAll(values: readonly Json[], config: JsonSelectConfig, { exponents, explain }: Reading): Value[] {
-  const isExpanded = config.as === 'text' && exponents === 'expand'
-  if (config.as === 'text' && !isExpanded) warnOfExponent(values, explain)
-  return values.map((value) => convert(isExpanded ? withPlainNumbers(value) : value, config))
-}
+const convertAll = (values: readonly Json[], config: JsonSelectConfig): Value[] =>
+  values.map((value) => convert(config.as === 'text' ? withPlainNumbers(value) : value, config))
 
 /**
  * Returns the input as JSON. The compiler allows only JSON and records on this port, and a price within a record is a plain object. @throws

@@ -2,13 +2,13 @@ import { parseType, writeJson } from '../kit'
 import { formatIsoTime } from '../kit/time/unix-seconds'
 import { readTypedText } from '../kit/typed-text'
 import { readNumberText } from '../kit/typed-text/scalars'
-import type { CheckedSelectConfig } from './config'
+import type { JsonSelectConfig } from './config'
 import { RFC_3339, typeOfChoice } from './convert'
 
 const TEXTS = parseType('list<text>')
 
 /** Reads one typed default, and returns it as a response would spell it. @throws {Fault} as `readTypedText` does. */
-export function standardDefault(text: string, config: CheckedSelectConfig): string {
+export function standardDefault(text: string, config: JsonSelectConfig): string {
   if (config.as === 'time') return standardTime(text)
   const type = parseType(typeOfChoice(config))
   const value = readTypedText(type, text)
@@ -24,7 +24,7 @@ function standardTime(text: string): string {
 }
 
 /** Like {@link standardDefault} for “Default value”, which is a list or its only item if all matches are taken. */
-export function standardResult(config: CheckedSelectConfig): string {
+export function standardResult(config: JsonSelectConfig): string {
   const { defaultValue: text, take } = config
   const itemType = typeOfChoice(config)
   const isTypedList = take === 'all' && text.trimStart().startsWith('[') && itemType !== 'json'
@@ -34,7 +34,7 @@ export function standardResult(config: CheckedSelectConfig): string {
 }
 
 /** Returns the settings with the defaults that apply in their standard spelling. */
-export const withStandardDefaults = (config: CheckedSelectConfig): CheckedSelectConfig => ({
+export const withStandardDefaults = (config: JsonSelectConfig): JsonSelectConfig => ({
   ...config,
   ...(config.ifMissing === 'default' && { itemDefault: standardDefault(config.itemDefault, config) }),
   ...(config.ifNone === 'default' && { defaultValue: standardResult(config) }),

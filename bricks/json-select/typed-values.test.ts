@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest'
-import { type Brick, parseLossless } from '../kit'
+import { parseLossless } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import jsonSelect from '.'
 
 const ADDRESS = '0xABcdEFABcdEFabcdEfAbCdefabcdeFABcDEFabCD'
 const AMOUNT = '1500000000000000000000'
-const v6 = jsonSelect.earlier.find(({ version }) => version === 6) ?? jsonSelect
 
-const run = (config: object, json: string, brick: Brick = jsonSelect) =>
-  runBrick(brick, { config: { ...('confirmed' in config ? {} : { path: '$.a' }), ...config }, inputs: { json: parseLossless(json) } })
+const run = (config: object, json: string) =>
+  runBrick(jsonSelect, { config: { ...('confirmed' in config ? {} : { path: '$.a' }), ...config }, inputs: { json: parseLossless(json) } })
 const select = async (config: object, json: string) => (await run(config, json)).outputs.value
 
 it('reads addresses and bytes, and lists of them', async () => {
@@ -26,11 +25,8 @@ it.each([
   [{ as: 'text' }, AMOUNT],
   [{ as: 'text', take: 'all' }, [AMOUNT]],
   [{ confirmed: { value: { path: '$.a', as: 'text', type: 'number' } } }, AMOUNT],
-])('keeps the digits of a number as text with %j, where version 6 warns', async (config, value) => {
+])('keeps the digits of a number as text with %j', async (config, value) => {
   expect(await run(config, `{"a":${AMOUNT}}`)).toMatchObject({ outputs: { value } })
-  const { outputs, reasons } = await run(config, `{"a":${AMOUNT}}`, v6)
-  expect(String(outputs.value)).toBe('1.5e+21')
-  expect(reasons.join()).toContain(`Warning: This version writes the number ${AMOUNT} as “1.5e+21”`)
 })
 
 it('leaves a text that looks like a number unchanged', async () => {
@@ -56,13 +52,6 @@ it.each([
 ])('says why the default %s is refused', (defaultValue, why) => {
   const config = jsonSelect.config.parse({ path: '$.a', take: 'all', ifNone: 'default', defaultValue })
   expect(jsonSelect.check?.({ config, inputs: {} })).toMatchObject([{ code: 'bad_default', message: expect.stringContaining(why) }])
-})
-
-it('is misread by version 6 only if it respells a number of typed JSON', () => {
-  const misreading = (json: string) =>
-    v6.replaced?.misreads?.(v6.config.parse({ path: '$.a', as: 'text' }), { expectsReaderChecks: true, constants: { json } })
-  expect(misreading(`{"a":${AMOUNT}}`)).toContain(`${AMOUNT} as “1.5e+21”`)
-  for (const json of [`{"a":1,"b":${AMOUNT}}`, '{"a":2.5e-7}', '{"a":"x\\ny"}', '{}']) expect(misreading(json)).toBeUndefined()
 })
 
 it('reads a confirmed text as an address or a time, and refuses one that is neither', async () => {

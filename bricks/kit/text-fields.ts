@@ -5,11 +5,9 @@ import { fillValuesSetting } from './numbers/fill-values'
 import { unitSetting } from './numbers/number-settings'
 import { type DecimalMark, detectDecimalMarks, readWrittenNumber } from './numbers/written-number'
 import { asOptionalAs } from './optional'
-import type { Reading } from './releases/reader-rules'
 import { dateOrderSetting } from './time/date-order'
 import type { WireType } from './types/types'
 import type { Value } from './types/values'
-import { asWarning } from './warning'
 
 /** The settings with which the CSV and XML bricks turn the fields they found into a value. */
 export const textFieldSettings = () => ({
@@ -60,12 +58,6 @@ export interface MarkContext {
   pointIsUsual: boolean
 }
 
-/** The evidence for a decimal mark. `unchecked` counts only without the reader checks, such as the point in the month 10.2026. */
-export interface DocumentMarks {
-  checked: MarkContext
-  unchecked: MarkContext
-}
-
 /** The largest text that the CSV and XML bricks read, in characters. It equals the largest reply that HTTP fetch allows. */
 export const MAX_TEXT_LENGTH = 4_194_304
 
@@ -112,20 +104,4 @@ function markInference({ related, pointIsUsual }: MarkContext) {
     if (detectedMarks.length === 1) return detectedMarks[0]
     return detectedMarks.length === 0 && pointIsUsual && text.includes('.') ? 'point' : undefined
   }
-}
-
-/** Like {@link numberReader}, with the evidence that the rules accept. It warns once if only the unchecked evidence supports a mark. */
-export function documentNumberReader(mark: DecimalMark | 'auto', marks: DocumentMarks, { doubts, explain }: Reading) {
-  if (doubts !== 'warn') return numberReader(mark, doubts === 'refuse' ? marks.checked : marks.unchecked)
-  const [inferChecked, inferUnchecked] = [markInference(marks.checked), markInference(marks.unchecked)]
-  let hasWarned = false
-  return (text: string): string | undefined =>
-    readWrittenNumber(text, mark, () => {
-      const [checked, unchecked] = [inferChecked(text), inferUnchecked(text)]
-      if (unchecked && unchecked !== checked && !hasWarned) {
-        explain(asWarning(`“${text}” is read with a decimal ${unchecked}, although no amount in the text shows that. Set “Decimal mark”.`))
-        hasWarned = true
-      }
-      return unchecked ?? checked
-    })
 }

@@ -1,6 +1,6 @@
 import { type ConfigIssue, checkAuth, defineBrick, type InputPort, keysInUrl, plaintextKeyIssue, secretNames, truncate } from '../kit'
-import { accessConditions } from '../kit/access/add-access'
 import { checkAccess } from '../kit/access/check-access'
+import { accessConditions } from '../kit/access/conditions'
 import { accessPermissions } from '../kit/access/with-access'
 import { DEMO_INBOX_URL } from '../kit/http/demo-host'
 import { parseUrl } from '../kit/standards/url/url'

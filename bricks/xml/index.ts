@@ -1,21 +1,29 @@
-import { type ConfigIssue, defineBrick, type ExecuteContext, Fault, orMissing, passMissing, type VersionDifference } from '../kit'
-import { withConfirmedSource } from '../kit/confirmed/confirmed-version'
+import { type ConfigIssue, defineBrick, type ExecuteContext, Fault, orMissing, type PortValues, passMissing } from '../kit'
+import { describeSelection, fieldName } from '../kit/confirmed/describe'
 import { openXml } from '../kit/confirmed/open-xml'
+import {
+  checkConfirmed,
+  confirmedCardRows,
+  confirmedOutputs,
+  confirmedReader,
+  namingEmptyResponse,
+  unlessConfirmed,
+} from '../kit/confirmed/reader'
 import { readDocument } from '../kit/documents/xml-document'
-import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
-import { describePickedTotals } from '../kit/tables/without-totals'
+import { readingOf } from '../kit/reading'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
+import { manualConfig, type XmlConfig, xmlConfig } from './config'
+import { migrate } from './migrate'
 import { parsePath } from './path'
-import { selectFromDocument, type XmlConfig, xmlConfig } from './select'
+import { selectFromDocument } from './select'
 import { parseTimePath } from './times'
 
-const read = ({ config, inputs }: ExecuteContext<XmlConfig, never>, reading: Reading) =>
-  passMissing(inputs.value, 'value', ...(hasTime(config) ? ['time'] : [])) ??
-  selectFromDocument(readDocument(documentText(inputs.value)), config, reading)
+const AS_DECIMAL = { as: ['decimal'] }
 
-const xml = defineBrick({
+export default defineBrick({
   id: 'xml',
-  version: 2,
+  version: 4,
+  migrate,
   kind: 'transform',
   title: 'XML',
   summary: 'Reads a value or a list of values from XML text, by path.',
@@ -23,12 +31,12 @@ const xml = defineBrick({
   icon: 'code',
   needs: [],
   config: xmlConfig,
-  settingConditions: { unit: { as: ['decimal'] }, fillValues: { as: ['decimal'] }, decimalMark: { as: ['decimal'] } },
+  settingConditions: unlessConfirmed(manualConfig, { unit: AS_DECIMAL, fillValues: AS_DECIMAL, decimalMark: AS_DECIMAL }),
   data: {
     parsedFormat: 'XML',
     settingRoles: (config) => ({ content: config }),
-    rowChoice: ({ path, take, empty, fillValues }) =>
-      path === ''
+    rowChoice: ({ path, take, empty, fillValues, confirmed }) =>
+      confirmed || path === ''
         ? undefined
         : {
             filter: (path.match(/\[[^\]]*\]/g) ?? []).join('').replace(/[\s'"]/g, ''),
@@ -37,18 +45,29 @@ const xml = defineBrick({
             field: path.replace(/\[[^\]]*\]/g, (filter) => (filter.includes('=') ? filter : '')),
             timeSetting: 'timePath',
           },
+    outputName: ({ confirmed }) => confirmed && fieldName(confirmed.value.path),
   },
   inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
-  outputs: ({ config, inputs }) => fieldOutputs(inputs.value, typeOf(config), hasTime(config)),
-  check: ({ config }) => [...checkPath(config.path, parsePath, 'path'), ...checkPath(config.timePath, parseTimePath, 'timePath')],
-  summaryPhrase: ({ path }) => (path === '' ? 'read the XML as JSON' : `read ${path} from the XML`),
+  outputs: ({ config, inputs }) =>
+    config.confirmed ? confirmedOutputs(config.confirmed, inputs.value) : fieldOutputs(inputs.value, typeOf(config), hasTime(config)),
+  check({ config }) {
+    if (config.confirmed) return checkConfirmed(config.confirmed, config, manualConfig)
+    return [...checkPath(config.path, parsePath, 'path'), ...checkPath(config.timePath, parseTimePath, 'timePath')]
+  },
+  summaryPhrase({ path, confirmed }) {
+    if (confirmed) return `read ${describeSelection(confirmed)}`
+    return path === '' ? 'read the XML as JSON' : `read ${path} from the XML`
+  },
   editor: {
     autoWireHints: { aside: ['time'] },
-    subtitle: ({ path }) => path || 'The whole document',
-    rows: (config) => [
-      { label: 'Path', value: config.path || 'whole document' },
-      { label: 'Read as', value: typeOf(config) },
-    ],
+    subtitle: ({ path, confirmed }) => (confirmed ? describeSelection(confirmed) : path || 'The whole document'),
+    rows(config) {
+      if (config.confirmed) return confirmedCardRows(config.confirmed)
+      return [
+        { label: 'Path', value: config.path || 'whole document' },
+        { label: 'Read as', value: typeOf(config) },
+      ]
+    },
   },
   codes: {
     not_xml: {
@@ -57,24 +76,24 @@ const xml = defineBrick({
       remedy: 'Open the source in a browser, and check the line that the message names.',
     },
   },
-  execute: readingWith(STRICT_RULES, read),
+  execute(context) {
+    const { config, inputs } = context
+    const missing = passMissing(inputs.value, 'value', ...(hasTime(config) ? ['time'] : []))
+    return missing ?? namingEmptyResponse(inputs.value, () => read(context))
+  },
 })
 
-const replaced: VersionDifference<XmlConfig> = {
-  differs(config, _, workflow) {
-    if (workflow?.expectsReaderChecks) return config.path !== '' && config.take === 'all' ? describePickedTotals(config) : undefined
-    return 'This version only warns about an item that may be a total, a fill value such as -999, a count that suggests more pages, and a doubtful decimal mark; version 2 refuses them.'
-  },
+function read(context: ExecuteContext<XmlConfig, never>): PortValues {
+  const { config, inputs } = context
+  const text = documentText(inputs.value)
+  if (config.confirmed) return confirmedReader(config.confirmed, context)(openXml(text))
+  return selectFromDocument(readDocument(text), config, readingOf(context))
 }
-
-export default withConfirmedSource(
-  { ...xml, earlier: [{ ...xml, version: 1, replaced, ...releasedTwice('xml', read) }] },
-  { port: 'value', open: (input) => openXml(documentText(input)), differs: () => undefined },
-)
 
 const typeOf = (config: XmlConfig): string => (config.path === '' ? 'json' : fieldType(config))
 
-const hasTime = ({ path, timePath }: XmlConfig): boolean => path !== '' && Boolean(timePath)
+const hasTime = ({ path, timePath, confirmed }: XmlConfig): boolean =>
+  confirmed ? Boolean(confirmed.time) : path !== '' && Boolean(timePath)
 
 function checkPath(text: string | undefined, parse: (text: string) => unknown, path: string): ConfigIssue[] {
   try {

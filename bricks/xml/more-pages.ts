@@ -2,7 +2,7 @@ import { Fault } from '../kit'
 import { childText, lineage, subtree, type XmlNode } from '../kit/documents/xml-document'
 import { normalizeName } from '../kit/json/json-fields'
 import { readWithMark } from '../kit/numbers/written-number'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { saysIncomplete } from '../kit/tables/incomplete'
 import { asWarning } from '../kit/warning'
 
@@ -22,25 +22,19 @@ const nameOf = ({ name }: XmlNode): string => normalizeName(name.replace('@', ''
 const countIn = (node: XmlNode | undefined): number => (/^\d{1,9}$/.test(node?.text ?? '') ? Number(node?.text) : Number.NaN)
 const describe = ({ path, text }: XmlNode): string => `${path} is ${text.slice(0, 60)}`
 
-/** What suggests more pages. A count may be of something else, so only a statement about pages `isExplicit`. */
+/** What suggests more pages. */
 interface Sign {
   sign: string
   isDoubtful?: boolean
-  isExplicit?: boolean
 }
 
 /**
  * Refuses a document that says it is one page of a longer list. `matches` is empty if all of it is read. If only the last item is read, the
- * last page is enough. `some` is a list within items that the path selects by position.
+ * last page is enough.
  * @throws {Fault} `more_pages`.
  */
-export function checkWholeList(
-  document: XmlNode,
-  matches: readonly XmlNode[],
-  reads: 'document' | 'list' | 'some' | 'last',
-  reading: Reading,
-): void {
-  const { sign, isDoubtful, isExplicit } = findSign(document, matches, reads === 'last') ?? {}
+export function checkWholeList(document: XmlNode, matches: readonly XmlNode[], readsLast: boolean, reading: Reading): void {
+  const { sign, isDoubtful } = findSign(document, matches, readsLast) ?? {}
   if (sign === undefined) return
   if (isDoubtful) {
     reading.explain(
@@ -48,14 +42,11 @@ export function checkWholeList(
     )
     return
   }
-  const fault = new Fault('more_pages', `The XML holds only part of a list: ${sign}.`, {
+  throw new Fault('more_pages', `The XML holds only part of a list: ${sign}.`, {
     remedy:
       'Request a page that is large enough for the whole list. If this page is all you need, choose that in “If there are more pages”.',
     fixes: [{ title: 'Use this page only', settings: { partialList: 'accept' } }],
   })
-  // Only a sum needs every page. One is enough for the newest item, or for the mean of the latest.
-  const isSummed = reading.itemUses.length === 0 ? reads === 'list' : reading.itemUses.some((use) => use === 'sums' || use === 'sums-some')
-  raiseDoubt(reading, fault, isExplicit && isSummed && reads !== 'some')
 }
 
 function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boolean): Sign | undefined {
@@ -66,7 +57,7 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const isNextLink = (node: XmlNode) =>
     node.name === 'link' ? childText(node, '@rel') === 'next' : node.name === 'next' && Boolean(childText(node, '@href'))
   const link = nodes.find((node) => isNextLink(node) && countOf(node.parent ?? node) === 1)
-  if (link) return { sign: `${link.path} names a next page`, isExplicit: true }
+  if (link) return { sign: `${link.path} names a next page` }
   // A field of an item says nothing about the list, unless it is a flag. An only item is the element around the match, except the root.
   const [match] = matches
   const item = match && countOf(match) === 1 && match.parent?.parent?.parent ? match.parent : undefined
@@ -75,13 +66,13 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const fields = nodes.filter((node) => countOf(node) === 1 && node.text !== '' && node !== match && isOutsideItems(node))
   const items = (match ? lineage(match) : nodes).reduce((most, node) => Math.max(most, countOf(node)), matches.length)
   const announced = findNextPage(fields)
-  if (announced) return { sign: describe(announced), isExplicit: nameOf(announced) !== 'cursor' }
+  if (announced) return { sign: describe(announced) }
   // Without a list or a page number, the pages are those of a book or a report.
   const page = fields.find((node) => PAGE.test(nameOf(node)) && countIn(node) >= 0)
   const pages = fields.find(
     (node) => PAGE_COUNT.test(nameOf(node)) && countIn(node) > 1 && (page || (nameOf(node) !== 'pages' && (match || items > 1))),
   )
-  if (pages) return readsLast && countIn(page) === countIn(pages) ? undefined : { sign: describe(pages), isExplicit: page !== undefined }
+  if (pages) return readsLast && countIn(page) === countIn(pages) ? undefined : { sign: describe(pages) }
 
   const larger = fields.filter((node) => countIn(node) > items)
   const exceeds = (node: XmlNode) => `${describe(node)}, and it holds ${items} ${items === 1 ? 'item' : 'items'}`
@@ -105,7 +96,7 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const total =
     larger.find((node) => (TOTAL.test(nameOf(node)) && (items > 1 || match)) || (isNamedCount(nameOf(node)) && !isSum(node))) ??
     bare.find((node) => /^(?:total|count)$/.test(nameOf(node)) && (paging.has(node.parent) || /pag|meta/i.test(node.parent?.name ?? '')))
-  if (total) return { sign: exceeds(total), isExplicit: TOTAL.test(nameOf(total)) && paging.has(total.parent) }
+  if (total) return { sign: exceeds(total) }
   // “Total” and “Count” beside a list may be amounts, such as the sum of its items, or that sum with a tax.
   const isAboveList = ({ parent }: XmlNode) => parent !== undefined && around.has(parent) && (items > 1 || parent !== match?.parent)
   const count = bare

@@ -1,48 +1,16 @@
-import * as z from 'zod'
 import { describeNearest, Fault, type PortValues } from '../kit'
 import { isAttribute, subtree, toJson, type XmlNode } from '../kit/documents/xml-document'
 import { declaredFills } from '../kit/numbers/fill-values'
 import { detectDecimalMarks, isDottedDate } from '../kit/numbers/written-number'
-import type { Reading } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { type FieldContext, takeFields } from '../kit/tables/take-fields'
-import { type DocumentMarks, textFieldSettings } from '../kit/text-fields'
+import type { MarkContext } from '../kit/text-fields'
+import type { XmlConfig } from './config'
 import { expandCurves } from './curve'
 import { checkWholeList } from './more-pages'
 import { followPath, parsePath } from './path'
 import { guessTimes, timesAt } from './times'
 import { withoutTotalItems } from './totals'
-
-/** Settings of the XML brick. */
-export const xmlConfig = z.object({
-  path: z.string().max(500).default('').meta({
-    title: 'Path',
-    widget: 'text',
-    placeholder: "Cube[@currency='USD']/@rate",
-    description: 'Element names separated by /, with @ before an attribute. Leave it empty to get the document as JSON.',
-  }),
-  ...textFieldSettings(),
-  timePath: z.string().max(500).optional().meta({
-    title: 'Time path',
-    widget: 'text',
-    placeholder: '@time',
-    description:
-      'Adds the output Time, for Max age: the time of the item that “Path” selects, from its own element or the nearest around it.',
-  }),
-  partialList: z
-    .enum(['fail', 'accept'])
-    .optional()
-    .meta({
-      title: 'If there are more pages',
-      widget: 'select',
-      placeholder: 'fail',
-      names: { accept: 'use this page only' },
-      description: 'Applies if the document says that it is truncated, or states a total that exceeds its items.',
-      advanced: true,
-    }),
-})
-
-/** Settings of the XML brick, with defaults applied. */
-export type XmlConfig = z.output<typeof xmlConfig>
 
 /** The names under which a document declares its fill value. */
 const FILL_NAME = /^@?_?(?:(?:missing|fill|no_?data)_?val(?:ue)?|no_?data)$/i
@@ -52,7 +20,7 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, reading
   const { path, take } = config
   const needsWholeList = config.partialList !== 'accept' && (path === '' || take === 'all' || take === 'last' || path.includes('last()'))
   if (path === '') {
-    if (needsWholeList) checkWholeList(document, [], 'document', reading)
+    if (needsWholeList) checkWholeList(document, [], false, reading)
     return { value: toJson(document) }
   }
   const steps = parsePath(path)
@@ -60,7 +28,7 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, reading
   const { matches, lacking } = followPath(document, steps)
   if (matches.length === 0) throw pathMissing(document, path, name)
   refuseUnclearMatches(matches, path)
-  if (needsWholeList) checkWholeList(document, matches, take !== 'all' ? 'last' : /\[\s*\d/.test(path) ? 'some' : 'list', reading)
+  if (needsWholeList) checkWholeList(document, matches, take !== 'all', reading)
   const expanded = take === 'all' ? expandCurves(matches) : matches
   if (expanded.length > matches.length)
     reading.explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
@@ -83,15 +51,12 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, reading
 }
 
 /** A decimal comma anywhere in a document makes 1.234 ambiguous. So does a date such as 20.11.2026, unless another number has a point. */
-function marksOf(matches: readonly XmlNode[], nodes: readonly XmlNode[]): DocumentMarks {
+function marksOf(matches: readonly XmlNode[], nodes: readonly XmlNode[]): MarkContext {
   const texts = nodes.map(({ text }) => text)
   const related = [() => matches.map(({ text }) => text)]
   const lacksComma = !detectDecimalMarks(texts.filter((text) => text.includes(','))).includes('comma')
   const hasPoint = () => texts.some((text) => !isDottedDate(text) && detectDecimalMarks([text]).includes('point'))
-  return {
-    checked: { related, pointIsUsual: lacksComma && (!texts.some(isDottedDate) || hasPoint()) },
-    unchecked: { related, pointIsUsual: lacksComma },
-  }
+  return { related, pointIsUsual: lacksComma && (!texts.some(isDottedDate) || hasPoint()) }
 }
 
 function refuseUnclearMatches(matches: readonly XmlNode[], path: string): void {

@@ -1,5 +1,5 @@
 import { isAttribute, lineage, type XmlNode } from '../kit/documents/xml-document'
-import type { Reading } from '../kit/releases/reader-rules'
+import type { Reading } from '../kit/reading'
 import { splitWords } from '../kit/tables/total-labels'
 import { warnOfUnconfirmedRows } from '../kit/tables/unconfirmed-rows'
 import { withoutTotals } from '../kit/tables/without-totals'
@@ -41,7 +41,7 @@ export function withoutTotalItems<Field extends { node: XmlNode; text: string; p
   const table = [...rows, ...others.map((node) => rowOf(node, node.text))].sort((a, b) => a.order - b.order)
   const describe = ({ field, cells }: (typeof rows)[number]) =>
     `${field?.place} (“${[...cells.slice(VALUE_COLUMN + 1), field?.text].join(' ').slice(0, 60)}”)`
-  const data = withoutTotals({ rows, unchecked: rows, table, column: VALUE_COLUMN, describe, skipsTotal: false }, config, reading)
+  const data = withoutTotals({ rows, pickable: rows, table, column: VALUE_COLUMN, describe, skipsTotal: false }, config, reading)
   const kept = new Set(data)
   const totals = rows.filter((row) => !kept.has(row))
   if (totals.length > 0) reading.explain(`Left out as totals: ${totals.slice(0, 12).map(describe).join(', ')}.`)

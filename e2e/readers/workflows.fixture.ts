@@ -3,13 +3,6 @@ import type { Json, Reply } from '../../engine/sdk'
 /** A brick, its version and its settings. */
 export type Step = readonly [brick: string, version: number, config?: Record<string, unknown>]
 
-/** A workflow that reads a source, with the source’s replies by page, and what the generator put into them. */
-export interface ReaderCase {
-  kind: string
-  steps: Step[]
-  replies: Reply[]
-}
-
 const INPUTS: Record<string, string> = { 'json-select': 'json', 'http-fetch': 'run', graphql: 'run' }
 
 function outputOf([brick, , config]: Step): string {
@@ -36,8 +29,8 @@ export function chainOf(steps: readonly Step[]): Json {
 }
 
 export const SOURCE_URL = 'https://data.example.com/report'
-export const FETCH_TEXT: Step = ['http-fetch', 3, { url: SOURCE_URL, expect: 'text', retries: 0 }]
-export const FETCH_JSON: Step = ['http-fetch', 3, { url: SOURCE_URL, retries: 0, partialList: 'accept' }]
+export const FETCH_TEXT: Step = ['http-fetch', 7, { url: SOURCE_URL, expect: 'text', retries: 0 }]
+export const FETCH_JSON: Step = ['http-fetch', 7, { url: SOURCE_URL, retries: 0, partialList: 'accept' }]
 export const list = (operation: string): Step => ['list', 2, { operation, fillValues: 'keep' }]
 
 /** Returns the options of a dry run that answers each request with the next reply, and repeats the last. */

@@ -37,7 +37,7 @@ function accessOf(settings: AccessSettings): Pick<HttpRequest, 'oauth' | 'hmac' 
 interface ClientOptions {
   /** Gives a foreign redirect a fix that approves its host. */
   offersRedirects?: boolean
-  /** Set by the versions that replace an OAuth2 token after an error in a response’s body. */
+  /** How the brick recognises an error in a response’s body, after which an OAuth2 token is replaced. */
   errorRules?: HttpRequest['errorRules']
 }
 

@@ -80,16 +80,3 @@ export function findContradiction(confirmed: Confirmed, isCsv: boolean): string 
   ]
   return problems.find(([applies]) => applies)?.[1]
 }
-
-/** What a version that joins all digits of a cell risks, as a clause. */
-export const JOINS_DIGITS = 'can take a footnote mark in a web page for a digit, and read 27.9 as 27.94'
-
-/** What a version that skips raised digits risks, as a clause. */
-export const SKIPS_RAISED_DIGITS = 'takes any raised digit after a number in a web page for a footnote mark, so it can read 1.62⁹ as 1.62'
-
-/** Settings from those versions do not record such a mark, so the newest one refuses it. */
-export const RAISED_MARK_NEEDS_CONFIRMING = 'If the number has a raised footnote number today, confirm the source again after the upgrade.'
-
-/** Whether a confirmed source is a number in a web page. */
-export const readsPageNumber = (confirmed: Confirmed | undefined): boolean =>
-  confirmed?.html !== undefined && confirmed.value.as === 'decimal'

@@ -39,7 +39,7 @@ const isInRow = (path: string): boolean => stepsOf(path).includes(ROW)
  * Reads a source exactly as it was confirmed. No decision depends on the size of a number or the meaning of a word.
  * @throws {Fault} `source_changed`, `value_empty`, `total_mismatch`, `no_current_row`.
  */
-export function readConfirmed(source: Source, confirmed: Confirmed, nowMs: number, { isFirstVersion = false } = {}): ConfirmedReading {
+export function readConfirmed(source: Source, confirmed: Confirmed, nowMs: number): ConfirmedReading {
   const { value, rows: rule, time } = confirmed
   const waiting = (reason: string): ConfirmedReading => ({ value: null, time: null, rows: [], notes: [reason] })
   // The rows of a result may not exist until the condition is met.
@@ -47,12 +47,12 @@ export function readConfirmed(source: Source, confirmed: Confirmed, nowMs: numbe
   if (early) return waiting(early)
   checkShape(source, confirmed, undefined)
 
-  const clockChange = isFirstVersion ? undefined : clockChangeOf(source, confirmed)
+  const clockChange = clockChangeOf(source, confirmed)
   const { rows: candidates, total } = rule ? selectRows(source, value.path, rule, clockChange) : { rows: [], total: undefined }
   const steps = stepsOf(value.path)
   const present = candidates.filter((row) => !(value.skipMissing && isMissing(contentOf(source, find(source, steps, row).value), value)))
   const seriesOf = rule?.ties ? ({ key }: Row) => String(key) : rule?.take === 'all' ? labelReader(source, rule.labelBy) : undefined
-  const times = time && timeReader(source, time, { rows: candidates, nowMs, seriesOf, isEnd: rule?.valid === 'until-time', isFirstVersion })
+  const times = time && timeReader(source, time, { rows: candidates, nowMs, seriesOf, isEnd: rule?.valid === 'until-time' })
   const usable = present.length > 0 ? present : candidates
   const periods =
     times && rule?.take === 'current'

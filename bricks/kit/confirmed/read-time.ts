@@ -1,7 +1,6 @@
 import { unicodePattern } from '../standards/unicode/pattern'
 import { normalizeTimeText } from '../time/calendar-text'
 import { DAY_MS } from '../time/day'
-import { readTimestamp } from '../time/timestamp'
 import { ROW, stepsOf } from './path'
 import type { ConfirmedTime } from './schema'
 import { type Row, requireText, type Source, sourceChanged } from './source'
@@ -38,24 +37,21 @@ interface TimeContext {
   seriesOf?: ((row: Row) => string) | undefined
   /** Whether the times are the ends of periods. */
   isEnd?: boolean
-  /** The first version of each reader with a confirmed source knows neither a zone after a time nor changes of clocks. */
-  isFirstVersion?: boolean
 }
 
 /** Returns the functions that read a row’s time in the confirmed notation. They throw `source_changed`. */
 export function timeReader(
   source: Source,
   { paths, format, example = '', dateOrder, timeZone, interval, numbered, extraHour }: ConfirmedTime,
-  { rows = [], nowMs = 0, seriesOf, isEnd = false, isFirstVersion = false }: TimeContext = {},
+  { rows = [], nowMs = 0, seriesOf, isEnd = false }: TimeContext = {},
 ) {
   const fields = paths.map(stepsOf)
   const isUnix = format !== 'date' && format !== 'period'
-  const parse: typeof readWrittenTime = isFirstVersion ? readTimestamp : readWrittenTime
   const kindOf = (time: WrittenTime | undefined) => (time?.offsetsMs?.length && !timeZone ? 'instant' : time?.kind)
-  const notationIn = (text: string) => notationOf(isFirstVersion ? text : inUsualOrder(text))
-  const [notation, kind] = [notationIn(example), kindOf(parse(example, format, dateOrder))]
+  const notationIn = (text: string) => notationOf(inUsualOrder(text))
+  const [notation, kind] = [notationIn(example), kindOf(readWrittenTime(example, format, dateOrder))]
   // A quote may give only its date after the close. The start of that day never makes it look newer, but could not order rows.
-  const mayLackClock = !isFirstVersion && kind === 'local' && !fields.some((steps) => steps.includes(ROW))
+  const mayLackClock = kind === 'local' && !fields.some((steps) => steps.includes(ROW))
   const cache = new Map<Row['key'] | undefined, ReturnType<typeof readNumbered>>()
   let periods: ReturnType<typeof splitNumbered>[] | undefined
   let resolved: Map<Row['key'] | undefined, number | undefined> | undefined
@@ -67,7 +63,7 @@ export function timeReader(
 
   /** Reads a time with the instants that it can mean. `fitsZone` is false if its abbreviation contradicts the confirmed zone. */
   function readText({ text, place }: ReturnType<typeof written>, asEnd: boolean) {
-    const parsed = parse(text, format, dateOrder)
+    const parsed = readWrittenTime(text, format, dateOrder)
     const lacksClock = mayLackClock && parsed?.kind === 'day' && notationIn(text) === notation.replace(/[ ,]+$|(?<=9)a$/, '')
     const time: WrittenTime | undefined = lacksClock ? { timeMs: parsed.timeMs, kind: 'local' } : parsed
     if (!time || (!isUnix && !lacksClock && (kindOf(time) !== kind || notationIn(text) !== notation))) {
@@ -76,7 +72,7 @@ export function timeReader(
     }
     const { timeMs, offsetsMs = [] } = time
     if (time.kind !== 'local' || timeZone === undefined) return { ...time, text, instants: [timeMs - (offsetsMs[0] ?? 0)], fitsZone: true }
-    const possible = isFirstVersion ? [toUtc(timeMs, timeZone)] : instantsOf(timeMs, timeZone, asEnd)
+    const possible = instantsOf(timeMs, timeZone, asEnd)
     const stated = possible.filter((instant) => offsetsMs.includes(timeMs - instant)).slice(-1)
     // Some sources write CET all year for their local time, so the confirmed zone has priority.
     return { ...time, text, instants: stated.length > 0 ? stated : possible, fitsZone: stated.length > 0 || offsetsMs.length === 0 }
@@ -175,10 +171,6 @@ export function timeReader(
 }
 
 export type TimeReader = ReturnType<typeof timeReader>
-
-/** Whether a time has a notation that the first version of each reader cannot read, such as a zone after it. */
-export const hasNewerNotation = ({ format, example, dateOrder }: ConfirmedTime): boolean =>
-  example !== undefined && !readTimestamp(example, format, dateOrder) && readWrittenTime(example, format, dateOrder) !== undefined
 
 /** Whether an instant is the midnight as which the source writes a date. An offset in the example may since have changed by an hour. */
 export function isMidnight(timeMs: number, { example, dateOrder, timeZone = 'UTC' }: ConfirmedTime): boolean {

@@ -18,7 +18,10 @@ const flag = z.literal(true).exactOptional()
 /** The characters between the cells of a CSV row. `spaces` stands for any run of white space. */
 export const DELIMITERS = { comma: ',', semicolon: ';', tab: '\t', pipe: '|', spaces: ' ' } as const
 
-const firstCsv = z.strictObject({
+/** The line around a table whose date becomes the column “Date in title”, such as “Last updated: …”. */
+const dateLine = text.exactOptional()
+
+const csv = z.strictObject({
   delimiter: z.enum(['comma', 'semicolon', 'tab', 'pipe', 'spaces']),
   /** The row with the column names, or 0 if there is none. If that row lacks them, the first row that has them is the header. */
   headerRow: z.int().min(0).max(1000),
@@ -29,14 +32,10 @@ const firstCsv = z.strictObject({
   endsWithLineBreak: flag,
   /** Lines that must stay as they are, such as a title that states the unit. Their filled cells are joined by “, ”, and “…” is any text. */
   lines: z.array(text).max(10).exactOptional(),
+  dateLine,
 })
 
-/** The line around a table whose date becomes the column “Date in title”, such as “Last updated: …”. */
-const dateLine = text.exactOptional()
-
-const csv = firstCsv.extend({ dateLine })
-
-const firstValue = z.strictObject({
+const value = z.strictObject({
   path,
   as: z.enum(['decimal', 'text', 'bool']),
   /** How the source writes the value. It is absent if the confirmed response had no value yet. */
@@ -60,15 +59,12 @@ const firstValue = z.strictObject({
   skipMissing: flag,
   /** The attributes that the value’s XML element may have. A new one may change its meaning, as a multiplier does. */
   attributes: z.array(text).max(50).exactOptional(),
-})
-
-const value = firstValue.extend({
   /** The texts before and after the number of a quotation, such as “1 USD = ” or “/US$1.00”. */
   before: text.exactOptional(),
   after: text.exactOptional(),
 })
 
-const firstTime = z.strictObject({
+const time = z.strictObject({
   /** One field, or several that are joined, such as a date and a time of day. */
   paths: z.array(path).min(1).max(6),
   format: z.enum(['s', 'ms', 'us', 'ns', 'date', 'period']),
@@ -79,16 +75,13 @@ const firstTime = z.strictObject({
   timeZone: z.string().max(64).exactOptional(),
   /** Makes the newest row date a list. By default, the oldest does. */
   ofNewestRow: flag,
-})
-
-const time = firstTime.extend({
   /** Set if the text is an interval, such as “20.11.2026 09:00 - 10:00”. Its start is the time. */
   interval: flag,
   /** Set if the last field numbers the periods of a day, as hours from 1 to 24 do. `example` is then only the date. */
   numbered: z.strictObject({ from: z.int().min(0).max(1), lengthMs: z.int().min(60_000).max(3_600_000) }).exactOptional(),
   /** Which hour has the highest number on a day with 25. Without it, a run refuses the hours that depend on this. */
   extraHour: z.enum(['last', 'repeated']).exactOptional(),
-  /** What Sources 2 does with a value whose day has not begun. The default is to wait, but only `wait` tells consumers about that gap. */
+  /** What Sources does with a value whose day has not begun. The default is to wait, but only `wait` tells consumers about that gap. */
   announced: z.enum(['wait', 'use']).exactOptional(),
 })
 
@@ -117,8 +110,9 @@ const html = z.strictObject({
   dateLine,
 })
 
-const firstRows = z.strictObject({
-  take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all']),
+const rows = z.strictObject({
+  /** `current` is the row that is valid at the time of the run. */
+  take: z.enum(['one', 'newest', 'oldest', 'first', 'last', 'all', 'current']),
   where: textsAt.exactOptional(),
   /** Which of several rows with the same time is read. Without it, they must have the same value. */
   ties: z.enum(['first', 'last']).exactOptional(),
@@ -137,17 +131,12 @@ const firstRows = z.strictObject({
   count: z.int().min(1).exactOptional(),
   /** The row, or the field outside the rows, that the values must add up to. */
   total: z.union([z.strictObject({ label: text }), z.strictObject({ path })]).exactOptional(),
-})
-
-const rows = firstRows.extend({
-  /** `current` is the row that is valid at the time of the run. */
-  take: z.enum([...firstRows.shape.take.options, 'current']),
   /** In a list that mixes years, quarters and months, the rows whose period has another length are left out. */
   period: z.strictObject({ path, months: z.int().min(1).max(12) }).exactOptional(),
   /** The default is `from-time`. */
   valid: z.enum(VALIDITIES).exactOptional(),
   /** The fields that say when a row ends, in the notation of its time. */
-  end: firstTime.shape.paths.exactOptional(),
+  end: time.shape.paths.exactOptional(),
   /** How long a row is valid if it does not say so itself. */
   stepMs: z
     .int()
@@ -156,30 +145,22 @@ const rows = firstRows.extend({
     .exactOptional(),
 })
 
-/** The setting `confirmed` of the first version of each reader that had it. */
-export const firstConfirmedSchema = z.strictObject({
-  csv: firstCsv.exactOptional(),
-  value: firstValue,
-  time: firstTime.exactOptional(),
-  rows: firstRows.exactOptional(),
+/** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
+export const confirmedSchema = z.strictObject({
+  csv: csv.exactOptional(),
+  value,
+  time: time.exactOptional(),
+  rows: rows.exactOptional(),
   /** Fields that say what the value is, such as a currency, with the text that each must have. */
   checks: textsAt.exactOptional(),
   /** The lengths of the lists that are read by position. */
   lengths: z.record(path, z.int().min(1)).exactOptional(),
   /** The value is null until each of these fields has its text. */
   when: textsAt.exactOptional(),
-})
-
-/** What a person confirmed about a source, as the setting `confirmed` holds it. A path has `[*]` where it passes through the rows. */
-export const confirmedSchema = firstConfirmedSchema.extend({
-  csv: csv.exactOptional(),
   /** Replaces `csv` for a table in a web page. Exactly one table must fit. */
   html: html.exactOptional(),
   /** Whether paths continue inside texts that hold a JSON list or object. */
   jsonInText: flag,
-  value,
-  time: time.exactOptional(),
-  rows: rows.exactOptional(),
 })
 
 export type ConfirmedHtml = z.output<typeof html>

@@ -1,9 +1,10 @@
 import * as z from 'zod'
-import { type AuthSettings, authSettings, durationSetting, failureSettings, signedAuthSettings } from '..'
+import { type AuthSettings, durationSetting, failureSettings, signedAuthSettings } from '..'
 import { httpUrl } from '../standards/url/http-url'
-import { pageSettings, version1PageSettings } from './page-settings'
+import { pageSettings } from './page-settings'
 
-const requestSettings = {
+/** The settings that say what is requested. */
+export const requestSettings = {
   method: z.enum(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD']).default('GET').meta({ title: 'Method', widget: 'select' }),
   url: httpUrl('Use a full URL such as https://api.example.com/price.')
     .max(2000)
@@ -38,7 +39,6 @@ const requestSettings = {
     .max(4_194_304)
     .default(262_144)
     .meta({ title: 'Max response size', widget: 'number', unit: 'bytes', advanced: true }),
-  // These settings were added later. They have no defaults, so that existing bundles keep their ids.
   bodyAs: z.enum(['json', 'form', 'text']).optional().meta({
     title: 'Body format',
     widget: 'select',
@@ -70,11 +70,7 @@ const lastSettings = {
   ...failureSettings(),
 }
 
-/** Settings of the HTTP fetch brick. */
-export const httpFetchConfig = z.object({ ...requestSettings, ...signedAuthSettings(), ...replySettings, ...pageSettings, ...lastSettings })
-
-/** Settings from version 3 on, which detects error bodies and further pages. */
-export const checkedFetchConfig = httpFetchConfig.extend({
+const checkSettings = {
   errorBody: z
     .enum(['fail', 'accept'])
     .optional()
@@ -108,22 +104,16 @@ export const checkedFetchConfig = httpFetchConfig.extend({
       description: 'With the whole response, paths written for one page keep working.',
       advanced: true,
     }),
-})
+}
 
-/** Settings from version 3 on, with defaults applied. */
-export type CheckedFetchConfig = Omit<z.output<typeof checkedFetchConfig>, 'auth'> & Pick<AuthSettings, 'auth'>
+/** The settings that follow those of the request and its authentication. */
+export const responseSettings = { ...replySettings, ...pageSettings, ...lastSettings, ...checkSettings }
 
-/** Settings of version 1, which are a subset of the newest version’s. */
-export const version1Config = z.object({
-  ...requestSettings,
-  ...authSettings(),
-  ...replySettings,
-  ...version1PageSettings,
-  ...lastSettings,
-})
+/** The settings of a request and its response, which HTTP fetch and Sources share. */
+export const checkedFetchConfig = z.object({ ...requestSettings, ...signedAuthSettings(), ...responseSettings })
 
-/** Settings of the HTTP fetch brick, with defaults applied. */
-export type HttpFetchConfig = Omit<z.output<typeof httpFetchConfig>, 'auth'> & Pick<AuthSettings, 'auth'>
+/** Those settings, with defaults applied. */
+export type HttpFetchConfig = Omit<z.output<typeof checkedFetchConfig>, 'auth'> & Pick<AuthSettings, 'auth'>
 
 /** How many pages a run reads at most. */
 export const pageLimit = ({ pages = 'one', maxPages = 5 }: HttpFetchConfig): number => (pages === 'one' ? 1 : maxPages)

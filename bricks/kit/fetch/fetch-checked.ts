@@ -1,19 +1,14 @@
 import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, writeJson } from '..'
-import { emptyErrorAdvice, findErrorBody, withoutEmptyErrors } from '../http/error-body'
+import { findErrorBody, withoutEmptyErrors } from '../http/error-body'
 import { parseJsonReply } from '../http/json-reply'
 import { withValueAt } from '../json/json-fields'
 import { parseResponse } from '../json-text/parse-response'
-import type { Reading } from '../releases/reader-rules'
 import { asWarning } from '../warning'
-import { type CheckedFetchConfig, pageLimit } from './config'
+import { type HttpFetchConfig, pageLimit } from './config'
 import { findIncompleteSign, findMoreFlag, findMorePages } from './more-pages'
-import { readPages } from './pages'
+import type { PageReading } from './page-request'
 import { readList } from './read-list'
 import { readReply } from './reply'
-
-/** The cursors that say that no page follows. `LTE=` is −1 in Base64. */
-const PLAIN_END_CURSORS = ['', '0', '-1']
-const END_CURSORS = [...PLAIN_END_CURSORS, 'LTE=']
 
 /** A reply. It has no `body` if it is read as text, and no `text` if it was read in pages. */
 type Fetched = { body?: Json; status: string; text?: string }
@@ -24,14 +19,11 @@ type Send = (request: HttpRequest) => Promise<HttpReply>
  * Fetches a reply or all its pages, and refuses error bodies and partial lists.
  * @throws {Fault} `http_error_body`, `more_pages`, `list_incomplete`, and the faults of `readList`.
  */
-export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
+export async function fetchChecked(config: HttpFetchConfig, request: HttpRequest, send: Send, reading: PageReading): Promise<Fetched> {
   if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, reading)
   const reply = await send({ ...request, keepPagingHeaders: true })
-  const body = config.expect === 'json' ? readChecked(config, request, reply, reading) : undefined
-  const pagingEvidence =
-    config.partialList === 'accept'
-      ? undefined
-      : findMorePages(request, reply, body, reading.doubts === 'ignore' ? PLAIN_END_CURSORS : END_CURSORS)
+  const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
+  const pagingEvidence = config.partialList === 'accept' ? undefined : findMorePages(request, reply, body)
   if (pagingEvidence)
     throw new Fault('more_pages', `${hostOf(request.url)} sent only part of a list: ${pagingEvidence.evidence}.`, {
       remedy: 'Set “Pagination” to read all pages. If you need only the first page, choose that in “If there are more pages”.',
@@ -48,12 +40,11 @@ export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequ
   return { ...(body === undefined ? {} : { body }), status: String(reply.status), text: reply.body }
 }
 
-async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
+async function fetchPages(config: HttpFetchConfig, first: HttpRequest, send: Send, reading: PageReading): Promise<Fetched> {
   const { items, last } = await readList(config, first, {
-    readPages,
     send,
     reading,
-    parse: (request, reply, page) => readChecked(config, request, reply, reading, page),
+    parse: (request, reply, page) => readChecked(config, request, reply, page),
     checkEnd(bodies) {
       const flag = findMoreFlag(bodies.at(-1) ?? null)
       if (config.morePages === 'stop' && bodies.length === pageLimit(config))
@@ -68,19 +59,13 @@ async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: 
   return { body: keys ? withValueAt(last.body, keys, items) : items, status: String(last.status) }
 }
 
-function readChecked(config: CheckedFetchConfig, { url }: HttpRequest, reply: HttpReply, reading: Reading, page?: number): Json {
-  const { ignoresEmptyErrors = false } = reading
+function readChecked(config: HttpFetchConfig, { url }: HttpRequest, reply: HttpReply, page?: number): Json {
   const parse = page === undefined ? (text: string) => parseJsonReply(text, 'Response format') : parseResponse
-  const body = readReply(config, url, reply, { parse, ignoresEmptyErrors })
-  const error = config.errorBody === 'accept' ? undefined : findErrorBody(ignoresEmptyErrors ? withoutEmptyErrors(body) : body)
+  const body = readReply(config, url, reply, parse)
+  const error = config.errorBody === 'accept' ? undefined : findErrorBody(withoutEmptyErrors(body))
   if (!error) return body
   const where = page === undefined ? '' : ` on page ${page}`
-  const advice = findErrorBody(withoutEmptyErrors(body))
-    ? { remedy: 'Look up the error in the source’s documentation. If this field is ordinary data, set “If the body reports an error”.' }
-    : emptyErrorAdvice('HTTP fetch', 5)
-  throw new Fault(
-    'http_error_body',
-    `${hostOf(url)} answered ${reply.status} with an error${where}: ${writeJson(error).slice(0, 200)}.`,
-    advice,
-  )
+  throw new Fault('http_error_body', `${hostOf(url)} answered ${reply.status} with an error${where}: ${writeJson(error).slice(0, 200)}.`, {
+    remedy: 'Look up the error in the source’s documentation. If this field is ordinary data, set “If the body reports an error”.',
+  })
 }

@@ -2,7 +2,7 @@ import { Fault, type HttpRequest, type SettingsFix } from '..'
 import { type CountedList, findTotalMismatch, IGNORE_TOTAL } from '../http/join-pages'
 import { normalizeName } from '../json/json-fields'
 import { formatLocation } from '../json/json-path-gaps'
-import { onlyPicksItems, type Reading, raiseDoubt } from '../releases/reader-rules'
+import type { Reading } from '../reading'
 import { parseQuery } from '../standards/url/query'
 import { parseUrl } from '../standards/url/url'
 import { asWarning } from '../warning'
@@ -17,17 +17,15 @@ const START_PARAM =
 const LINKED_PAGE = /[?&]page(?:[_.[]|%5B)?(?:number|num|no|index)?(?:\]|%5D)?=(\d+)/i
 
 /** Compares a list with the totals, page count and other signs in its pages. @throws {Fault} `list_incomplete`. */
-export function checkComplete(config: HttpFetchConfig, read: JoinedList, reading: Reading): void {
-  if (config.statedTotal === 'ignore' || reading.doubts === 'ignore') return
-  const { explain } = reading
-  const needsAll = !onlyPicksItems(reading)
+export function checkComplete(config: HttpFetchConfig, read: JoinedList, { explain }: Reading): void {
+  if (config.statedTotal === 'ignore') return
   const { pages, replies, items } = read
   const isWhole = !read.isCut && !startsInsideList(config, read.first)
   const list = { pages, count: items.length, isIndexed: isPagedByIndex(config), isWhole }
   const fields = replies.map(({ body }) => pagingFields(config, body))
   const totals = findTotals(config, read, fields)
   const timedOut = fields.findIndex((page) => page.some(({ name, value }) => name === 'incompleteresults' && value === true))
-  if (timedOut >= 0) raiseDoubt(reading, incompleteFault(`Page ${timedOut + 1} says that its results are incomplete.`, []), needsAll)
+  if (timedOut >= 0) throw incompleteFault(`Page ${timedOut + 1} says that its results are incomplete.`, [])
   const isConfirmed = totals.some(({ values }) => isConfirmedBy(values, list))
   // A total that equals the length of the only page may count just that page, so it does not overrule the others.
   if (isConfirmed && items.length !== pages[0]?.length) return
@@ -38,27 +36,16 @@ export function checkComplete(config: HttpFetchConfig, read: JoinedList, reading
     const mismatch = findTotalMismatch(values, list)
     if (!mismatch) continue
     const isSteadyAndShort = new Set(values.filter(Boolean)).size === 1 && list.count < (values[0] ?? 0)
-    if (!isDoubtful && !isConfirmed) {
-      // A total may count something else, unless the first page also says that another comes before it.
-      raiseDoubt(
-        reading,
-        incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : []),
-        needsAll && earlier !== undefined,
-      )
-    } else
-      explain(asWarning(`The total ${place} ${mismatch}. Set “Total count path” if it counts the items, or else “Total in the response”.`))
+    if (!isDoubtful && !isConfirmed) throw incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : [])
+    explain(asWarning(`The total ${place} ${mismatch}. Set “Total count path” if it counts the items, or else “Total in the response”.`))
   }
   if (isConfirmed) return
-  if (earlier)
-    raiseDoubt(reading, incompleteFault(`The first page that was read is not the first of the list: ${earlier}.`, fixes), needsAll)
+  if (earlier) throw incompleteFault(`The first page that was read is not the first of the list: ${earlier}.`, fixes)
   // Pages by number or offset end with an empty one, which the source does not count.
   const pagesRead = list.isIndexed ? pages.filter(({ length }) => length > 0).length : pages.length
   const stated = findPageCount(pages, fields)
   if (stated && isWhole && itemsBefore(config) === 0 && stated.count > Math.max(1, pagesRead))
-    raiseDoubt(
-      reading,
-      incompleteFault(`The source counts ${stated.count} pages at ${formatLocation(stated.keys)}, but ${pagesRead} came.`, fixes),
-    )
+    throw incompleteFault(`The source counts ${stated.count} pages at ${formatLocation(stated.keys)}, but ${pagesRead} came.`, fixes)
   // The number of the last page equals the pages that were read even if page 0 was skipped.
   const isCounted = stated?.count === pagesRead && stated.name !== 'lastpage'
   if (config.pages === 'number' && config.firstPage === undefined && !isCounted && !isFirst)

@@ -29,6 +29,8 @@ export interface MorePages {
   settings?: SettingsFix['settings']
 }
 
+/** The cursors that say that no page follows. `LTE=` is −1 in Base64. */
+const END_CURSORS = ['', '0', '-1', 'LTE=']
 const MORE_FLAG =
   /^(?:hasmore(?:pages|results|items|data)?|hasnext(?:page)?|more(?:results|available)?|(?:is)?truncated|incompleteresults|exceededtransferlimit)$/
 const LAST_FLAG = /^(?:islast(?:page)?|last|lastpage)$/
@@ -77,12 +79,7 @@ export function findIncompleteSign(body: Json | undefined): string | undefined {
 }
 
 /** Detects a reply that holds only part of a list. `body` is undefined for a reply that is read as text. */
-export function findMorePages(
-  request: HttpRequest,
-  reply: HttpReply,
-  body: Json | undefined,
-  endCursors: readonly string[],
-): MorePages | undefined {
+export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json | undefined): MorePages | undefined {
   const fields = fieldsOf(body)
   const lists = (fields.length > 0 ? fields : [{ keys: [], value: body }]).flatMap(({ keys, value }) =>
     Array.isArray(value) ? [{ keys, items: value }] : [],
@@ -111,8 +108,7 @@ export function findMorePages(
     fields.some(({ name, value }) => (/^has(?:more|next)/.test(name) && value === false) || (LAST_FLAG.test(name) && value === true))
   )
     return undefined
-  const next =
-    list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined, list, endCursors)) : undefined
+  const next = list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined, list)) : undefined
   const count = lists.reduce((sum, { items }) => sum + items.length, 0)
   const total = fields.find(
     (field) =>
@@ -160,13 +156,13 @@ const isTotal = ({ keys, name }: Field, fields: readonly Field[], list: ReplyLis
   (name === 'value' && keys.slice(-3, -1).join() === 'hits,total') ||
   (name === 'count' && (isBesideItems(keys, list) || fields.some((other) => /^(?:offset|limit|page|perpage|pagesize)$/.test(other.name))))
 
-function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList, endCursors: readonly string[]): boolean {
+function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList): boolean {
   const { keys, name, value } = field
   const parent = normalizeName(String(keys.at(-2) ?? ''))
   if (isJsonObject(value)) return /^(?:nextpageparams|lastevaluatedkey)$/.test(name) && Object.keys(value).length > 0
   const text = textOf(field)
   // A date at `next` is the time of the next update.
-  if (endCursors.includes(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
+  if (END_CURSORS.includes(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
   // Beside a list of plain values, `next` may be anything, such as the next epoch.
   if (name === 'next' && !isFlagged && !looksLikeItems(list) && !/^(?:https?:|[/?])/.test(text)) return false
   if (parent === 'next') return /^(?:href|url|link|after)$/.test(name)

@@ -1,10 +1,8 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '..'
-import { beforeWriting } from '../json/before-writing'
-import type { Reading } from '../releases/reader-rules'
 import type { Query } from '../standards/url/query'
 import { parseUrl, tryParseUrl, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
-import { buildPageRequest } from './page-request'
+import { buildPageRequest, type PageReading, spelledForPage } from './page-request'
 
 interface Page {
   body: Json
@@ -13,7 +11,7 @@ interface Page {
 }
 
 /** Returns the link or cursor of the next page, or undefined at the end of the list. @throws {Fault} `next_page_unknown`. */
-export function nextPage(config: HttpFetchConfig, page: Page, reading: Reading): string | undefined {
+export function nextPage(config: HttpFetchConfig, page: Page, reading: PageReading): string | undefined {
   const nextPointer =
     config.pages === 'header' ? nextLinkInHeader(page.headers.link) : nextPointerInBody(config.nextPath ?? '', page.body, reading)
   if (nextPointer !== undefined) return nextPointer === '' || nextPointer === config.endCursor ? undefined : nextPointer
@@ -26,12 +24,12 @@ export function nextPage(config: HttpFetchConfig, page: Page, reading: Reading):
 }
 
 /** Returns an empty string if the source says that there is no next page, and undefined if it says nothing. */
-function nextPointerInBody(path: string, body: Json, reading: Reading): string | undefined {
+function nextPointerInBody(path: string, body: Json, reading: PageReading): string | undefined {
   const found = compilePath(path).select(body)
   const [next] = found
   if (next === undefined) return undefined
   if (found.length === 1 && (next === null || next === false)) return ''
-  const text = found.length === 1 ? decimalLiteral(beforeWriting(next, reading)) : undefined
+  const text = found.length === 1 ? decimalLiteral(spelledForPage(next, reading)) : undefined
   // A numeric cursor of 0 marks the end.
   if (text !== undefined) return text === '0' ? '' : text
   throw new Fault('next_page_unknown', `What is at “${path}” of the page is neither one link nor one cursor.`, {
@@ -63,7 +61,7 @@ export function linkedPage(
   config: HttpFetchConfig,
   request: HttpRequest,
   next: string | undefined,
-  reading: Reading,
+  reading: PageReading,
 ): HttpRequest | undefined {
   if (next === undefined) return undefined
   if (config.pages === 'cursor') return buildPageRequest(config, request, next, reading)

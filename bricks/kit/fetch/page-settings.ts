@@ -3,7 +3,6 @@ import { joinSettings } from '../http/join-pages'
 
 const path = () => z.string().max(2000).optional()
 
-// All pagination settings are optional, because older bundles have none of them.
 const itemsPath = path().meta({
   title: 'Items path',
   widget: 'path',
@@ -11,9 +10,6 @@ const itemsPath = path().meta({
   description: 'The path of the list in each page. The lists of all pages are concatenated.',
   advanced: true,
 })
-const nextPath = path().meta({ title: 'Next page path', widget: 'path', placeholder: '$.next', advanced: true })
-const pageParam = z.string().max(100).optional()
-const firstPage = z.int().min(0).max(1_000_000).optional()
 const endCursor = z.string().max(200).optional().meta({
   title: 'End cursor',
   widget: 'text',
@@ -59,7 +55,7 @@ export const pageSettings = {
       advanced: true,
     }),
   itemsPath,
-  nextPath: nextPath.meta({
+  nextPath: path().meta({
     title: 'Next page path',
     widget: 'path',
     placeholder: '$.next',
@@ -67,7 +63,7 @@ export const pageSettings = {
     advanced: true,
   }),
   endCursor,
-  pageParam: pageParam.meta({
+  pageParam: z.string().max(100).optional().meta({
     title: 'Page parameter',
     widget: 'text',
     placeholder: 'page',
@@ -85,7 +81,7 @@ export const pageSettings = {
       description: 'In a POST body, the parameter is a form field or a JSON field, such as variables.after.',
       advanced: true,
     }),
-  firstPage: firstPage.meta({
+  firstPage: z.int().min(0).max(1_000_000).optional().meta({
     title: 'First page',
     widget: 'number',
     placeholder: '1',
@@ -137,28 +133,6 @@ export const pagesConditions = {
   morePages: inPages,
   repeatedItems: inPages,
   statedTotal: inPages,
-}
-
-/** The pagination settings of version 1. */
-export const version1PageSettings = {
-  pages: z.enum(['one', 'link', 'cursor', 'number']).optional().meta({
-    title: 'Pagination',
-    widget: 'select',
-    description: 'Request the next page by a link or cursor in the response, or by page number.',
-    advanced: true,
-  }),
-  itemsPath,
-  nextPath,
-  endCursor,
-  pageParam: pageParam.meta({
-    title: 'Page parameter',
-    widget: 'text',
-    placeholder: 'page',
-    description: 'The query parameter that carries the cursor or the page number.',
-    advanced: true,
-  }),
-  firstPage: firstPage.meta({ title: 'First page', widget: 'number', placeholder: '1', advanced: true }),
-  ...limits,
 }
 
 /** Whether a query parameter’s name suggests an item offset and not a page number. */

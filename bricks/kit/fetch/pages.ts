@@ -10,10 +10,9 @@ import {
   writeJson,
 } from '..'
 import { withoutRepeats } from '../http/repeated-items'
-import type { Reading } from '../releases/reader-rules'
 import { type HttpFetchConfig, pageLimit } from './config'
 import { linkedPage, nextPage } from './next-page'
-import { buildPageRequest } from './page-request'
+import { buildPageRequest, type PageReading } from './page-request'
 
 /** A reply with its body parsed. */
 export interface Page extends Pick<HttpReply, 'status' | 'headers'> {
@@ -34,7 +33,7 @@ export async function readPages(
   config: HttpFetchConfig,
   first: HttpRequest,
   read: (request: HttpRequest) => Promise<Page>,
-  reading: Reading,
+  reading: PageReading,
 ): Promise<PagedList> {
   const pages: Json[][] = []
   let received = 0
@@ -90,7 +89,7 @@ function indexedPageRequest(
   config: HttpFetchConfig,
   request: HttpRequest,
   { page, items }: { page: number; items: number },
-  reading: Reading,
+  reading: PageReading,
 ): HttpRequest {
   const { pages, firstPage, pageStep } = config
   if (!isPagedByIndex(config)) return request

@@ -1,40 +1,37 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '..'
 import { joinPages } from '../http/join-pages'
-import type { Reading } from '../releases/reader-rules'
 import type { HttpFetchConfig } from './config'
 import { checkComplete } from './list-complete'
 import { isUsualEndCursor } from './next-page'
-import type { Page, readPages } from './pages'
-import { readReply } from './reply'
+import type { PageReading } from './page-request'
+import { type Page, readPages } from './pages'
 
-/** How a version of the brick reads the pages of a list. */
 interface ListReader {
-  readPages: typeof readPages
   send(request: HttpRequest): Promise<HttpReply>
-  reading: Reading
-  parse?(request: HttpRequest, reply: HttpReply, page: number): Json
+  reading: PageReading
+  parse(request: HttpRequest, reply: HttpReply, page: number): Json
   /** Checks the bodies of all pages before they are joined. */
-  checkEnd?(bodies: Json[]): void
+  checkEnd(bodies: Json[]): void
 }
 
 /**
  * Reads all pages of a list and checks that they add up.
- * @throws {Fault} `item_repeated`, `list_incomplete`, and the faults of the reader.
+ * @throws {Fault} `item_repeated`, `list_incomplete`, and the faults of `readPages` and the reader.
  */
 export async function readList(config: HttpFetchConfig, first: HttpRequest, reader: ListReader): Promise<{ items: Json[]; last: Page }> {
   const replies: Page[] = []
   let last: Page = { status: 0, headers: {}, body: null }
   async function read(request: HttpRequest): Promise<Page> {
-    const reply = await reader.send(reader.reading.doubts === 'ignore' ? request : { ...request, keepPagingHeaders: true })
-    const body = reader.parse ? reader.parse(request, reply, replies.length + 1) : readReply(config, request.url, reply)
+    const reply = await reader.send({ ...request, keepPagingHeaders: true })
+    const body = reader.parse(request, reply, replies.length + 1)
     last = { status: reply.status, headers: reply.headers, body }
     replies.push(last)
     return last
   }
   try {
-    const list = await reader.readPages(config, first, read, reader.reading)
-    reader.checkEnd?.(replies.map(({ body }) => body))
-    const items = joinPages(list.pages, config, { code: 'item_repeated', reading: reader.reading })
+    const list = await readPages(config, first, read, reader.reading)
+    reader.checkEnd(replies.map(({ body }) => body))
+    const items = joinPages(list.pages, config, { code: 'item_repeated', explain: reader.reading.explain })
     checkComplete(config, { ...list, first, replies, items }, reader.reading)
     return { items, last }
   } catch (error) {

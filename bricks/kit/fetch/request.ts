@@ -10,7 +10,7 @@ import {
   withAuth,
   writeJson,
 } from '..'
-import type { Reading } from '../releases/reader-rules'
+import type { Reading } from '../reading'
 import { asRepeatedFields, formatQuery, type RepeatedFields, setRepeatedFields } from '../standards/url/query'
 import { parseUrl, withPath, withRepeatedQuery } from '../standards/url/url'
 import { asWarning } from '../warning'
@@ -38,11 +38,10 @@ export function buildRequest(config: HttpFetchConfig, inputs: PortValues, readin
 }
 
 function wiredFields(port: string, value: Value | undefined, reading: Reading | undefined): RepeatedFields {
-  if (!reading?.repeatsKeys) return asRepeatedFields(wiredPairs(port, value))
   const fields = wiredRepeatedFields(port, value)
   const [emptyName] = fields.find(([, values]) => values.length === 0) ?? []
   if (emptyName !== undefined)
-    reading.explain(
+    reading?.explain(
       asWarning(`The list “${emptyName}” at ${port} is empty, so the request lacks this key, and the source may not filter by it.`),
     )
   return fields

@@ -2,11 +2,9 @@ import { authTexts, type Host, type HttpRequest, hostOf, ioLimits, onlySecretsOf
 import type { Permissions, Usage } from '../definition/permissions'
 import { type HttpFetchConfig, pageLimit } from './config'
 
-/** Returns a function that sends a request with the retries and the secrets of these settings. `decoding` is added to each request. */
-export const senderOf =
-  (http: Host['http'], config: HttpFetchConfig, decoding: Pick<HttpRequest, 'readXmlDeclaration' | 'readMetaCharset'>) =>
-  (request: HttpRequest) =>
-    requestWithRetries(http, onlySecretsOf(textsOf(config), { ...request, ...decoding }), config)
+/** Returns a function that sends a request with the retries and the secrets of these settings. */
+export const senderOf = (http: Host['http'], config: HttpFetchConfig) => (request: HttpRequest) =>
+  requestWithRetries(http, onlySecretsOf(textsOf(config), { ...request, readXmlDeclaration: true, readMetaCharset: true }), config)
 
 /** Returns the hosts and secrets that a request with these settings needs. */
 export function fetchPermissions(config: HttpFetchConfig): Permissions {

@@ -1,4 +1,3 @@
-import type { FaultOptions } from '../fault'
 import { decimalLiteral, isLosslessNumber, type Json } from '../json/json'
 import { isJsonObject, type JsonObject, normalizeName } from '../json/json-fields'
 
@@ -81,16 +80,6 @@ export function withoutEmptyErrors(body: Json): Json {
   })
   return Object.fromEntries(cleared)
 }
-
-/** The remedy of a brick version that fails on an error field which holds only empty values. */
-export const EMPTY_ERROR_REMEDY =
-  'The error field holds only empty values. Upgrade the brick to its newest version, which does not count them as an error.'
-
-/** Returns the options of such a fault, with the upgrade as its fix. */
-export const emptyErrorAdvice = (title: string, version: number): FaultOptions => ({
-  remedy: EMPTY_ERROR_REMEDY,
-  fixes: [{ title: `Upgrade ${title} to version ${version}`, settings: {}, version }],
-})
 
 /** Etherscan also sends status "0" with an empty list, which is no error: “No transactions found”. */
 const isEtherscanError = ({ status, message, result }: JsonObject): boolean =>

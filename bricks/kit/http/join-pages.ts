@@ -1,12 +1,11 @@
 import * as z from 'zod'
-import type { WorkflowFacts } from '../definition/execute'
 import { Fault } from '../fault'
 import type { Json } from '../json/json'
-import { onlyPicksItems, type Reading, raiseDoubt } from '../releases/reader-rules'
+import type { Reading } from '../reading'
 import { asWarning } from '../warning'
 import { findRepeatedItems, haveIds, withoutRepeats } from './repeated-items'
 
-/** The settings that answer the faults of a list that is read in pages. They have no defaults, so that existing bundles keep their ids. */
+/** The settings that answer the faults of a list that is read in pages. */
 export const joinSettings = () => ({
   repeatedItems: z
     .enum(['fail', 'drop', 'keep'])
@@ -36,24 +35,13 @@ type JoinConfig = z.output<z.ZodObject<ReturnType<typeof joinSettings>>>
 /** The fix for a total that does not count the items. */
 export const IGNORE_TOTAL = { title: 'Ignore the total', settings: { statedTotal: 'ignore' } }
 
-/** Says how the newest version of a brick that reads pages differs from those that were released without the reader checks. */
-export const describeTotalRisk = (
-  { statedTotal }: JoinConfig,
-  workflow?: Pick<WorkflowFacts, 'expectsReaderChecks'>,
-): string | undefined =>
-  statedTotal === 'ignore' || workflow?.expectsReaderChecks
-    ? undefined
-    : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
-
 /** Joins the pages of a list, and refuses or drops items that came twice. @throws {Fault} with the given code. */
 export function joinPages(
   pages: readonly Json[][],
   { repeatedItems }: JoinConfig,
-  { code, reading }: { code: string; reading: Reading },
+  { code, explain }: { code: string } & Pick<Reading, 'explain'>,
 ): Json[] {
-  const { doubts, explain } = reading
   const all = pages.flat()
-  if (doubts === 'ignore') return all
   const items = repeatedItems === 'drop' ? withoutRepeats(pages) : all
   if (items.length < all.length) explain(`dropped ${all.length - items.length} of ${all.length} items as repeats`)
   const repeated = repeatedItems === 'keep' ? [] : findRepeatedItems(pages).filter(({ match }) => items === all || match === 'similar')
@@ -61,7 +49,7 @@ export function joinPages(
   if (!first) return items
   const where = `${first.firstPage} and ${first.page} both have ${first.name}`
   if (first.match === 'same' || repeatedItems === 'fail') {
-    const fault = new Fault(code, `Pages ${where}, so it would be counted twice.`, {
+    throw new Fault(code, `Pages ${where}, so it would be counted twice.`, {
       remedy:
         'If the list changed while it was read, the next run may succeed. Otherwise, request a stable order, such as by id, or larger pages. If the source’s pages always overlap, set “If an item is on two pages”.',
       retry: true,
@@ -70,8 +58,6 @@ export function joinPages(
         { title: 'Keep both, as different items', settings: { repeatedItems: 'keep' } },
       ],
     })
-    raiseDoubt(reading, fault, !onlyPicksItems(reading))
-    return items
   }
   const doubt = first.match === 'similar' ? 'whose other fields differ' : 'which has no id'
   explain(asWarning(`Pages ${where}, ${doubt}, so it may be counted twice. Set “If an item is on two pages”.`))

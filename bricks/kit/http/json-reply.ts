@@ -15,7 +15,7 @@ export function parseJsonReply(body: string, settingTitle: string): Json {
     if (format !== 'csv' && format !== 'xml') throw cause
     const name = format.toUpperCase()
     const message = `The reply is ${name}, not JSON: “${body.trimStart().slice(0, 60)}”.`
-    // JSON that begins with a comment can look like CSV. The message is released, so only the remedy can correct that.
+    // JSON that begins with a comment can look like CSV. The remedy then names the mistake.
     const remedy = cause instanceof Fault && cause.code === 'not_json' ? describeJsonMistake(body) : undefined
     if (remedy) throw new Fault('not_json', message, { remedy, cause })
     throw new Fault('not_json', message, {

@@ -2,7 +2,8 @@ import type { Brick } from '../brick'
 import type { PortValues } from '../types/values'
 import { withPlainNumbers } from './plain-numbers'
 
-const plainInputsOf = (inputs: PortValues): PortValues =>
+/** Returns the inputs with every number in plain digits, for a brick that writes them as text or JSON. */
+export const plainInputsOf = (inputs: PortValues): PortValues =>
   Object.fromEntries(Object.entries(inputs).map(([port, value]) => [port, withPlainNumbers(value)]))
 
 function withPlainContext<Context extends { inputs: PortValues }>(context: Context): Context {

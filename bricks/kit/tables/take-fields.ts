@@ -1,8 +1,8 @@
 import { readAccount } from '../chains/accounts'
 import { Fault } from '../fault'
 import { fillWarning, isFillCandidate, judgeFillValues, selectedFillFault } from '../numbers/fill-values'
-import { type Reading, raiseDoubt } from '../releases/reader-rules'
-import { type DocumentMarks, documentNumberReader, numberReader, type TextFieldConfig } from '../text-fields'
+import type { Reading } from '../reading'
+import { type MarkContext, numberReader, type TextFieldConfig } from '../text-fields'
 import type { PortValues } from '../types/values'
 import { asWarning } from '../warning'
 import { bothEnds, describeOlderRow, type RowTimes, readRowTimes, type TextField } from './row-times'
@@ -11,7 +11,7 @@ import { bothEnds, describeOlderRow, type RowTimes, readRowTimes, type TextField
 export interface FieldContext<Field> {
   /** The name of the column or element. */
   name: string
-  marks: DocumentMarks
+  marks: MarkContext
   /** The texts of the same column in all rows. */
   column(): readonly string[]
   /** The fill values that the document declares, as canonical decimals. */
@@ -35,13 +35,12 @@ export function takeFields<Field extends TextField>(
   fields: readonly Field[],
   config: TextFieldConfig,
   context: FieldContext<Field>,
-  reading: Reading,
+  { explain }: Reading,
 ): PortValues {
   const { take, fillValues } = config
-  const { explain } = reading
-  const readNumber = documentNumberReader(config.decimalMark, context.marks, reading)
+  const readNumber = numberReader(config.decimalMark, context.marks)
   const judge = fillJudge(fields, config, context)
-  const isFill = (field: Field) => judge(field) === 'fill' || judge(field) === 'declared'
+  const isFill = (field: Field) => judge(field) === 'fill'
   const skip = (from: readonly Field[], isSkipped: (field: Field) => boolean, reason: string) => {
     const rest = from.filter((field) => !isSkipped(field))
     if (rest.length === 0 || rest.length === from.length) return from
@@ -58,9 +57,8 @@ export function takeFields<Field extends TextField>(
   const values = chosen.map((field) => convert(field, fields, config, readNumber))
   const fill = chosen.find(isFill)
   const suspect = fill ?? chosen.find(judge)
-  if (fill && (take !== 'all' || fillValues !== undefined))
-    raiseDoubt(reading, selectedFillFault(fill.text, fill.place, !kept.every(isFill)), judge(fill) === 'declared')
-  else if (suspect) explain(fillWarning(suspect.text, suspect.place))
+  if (fill && (take !== 'all' || fillValues !== undefined)) throw selectedFillFault(fill.text, fill.place, !kept.every(isFill))
+  if (suspect) explain(fillWarning(suspect.text, suspect.place))
   if (field && opposite && (take === 'first' || take === 'last')) {
     const times = context.times ?? context.guessTimes(field)
     const warning = times && describeOlderRow(field, opposite, times, config)
@@ -74,13 +72,12 @@ const isEmpty = ({ text }: TextField, { as }: TextFieldConfig): boolean => text 
 
 /** Returns a function that tells fill values and suspects from data. It reads the other numbers only once it meets a candidate. */
 function fillJudge<Field extends TextField>(fields: readonly Field[], config: TextFieldConfig, context: FieldContext<Field>) {
-  const read = numberReader(config.decimalMark, context.marks.checked, 'lenient')
+  const read = numberReader(config.decimalMark, context.marks, 'lenient')
   let judged: ReturnType<typeof judgeFillValues> | undefined
-  return ({ text }: TextField): 'declared' | 'fill' | 'suspect' | undefined => {
+  return ({ text }: TextField): 'fill' | 'suspect' | undefined => {
     if (config.as !== 'decimal' || config.fillValues === 'keep') return undefined
     const number = read(text) ?? ''
-    // A note such as “Stations with missing data: 99” declares nothing.
-    if (context.declaredFills.has(number)) return number === '99' ? 'fill' : 'declared'
+    if (context.declaredFills.has(number)) return 'fill'
     if (!isFillCandidate(number, fields.length === 1 ? context.name : '')) return undefined
     const others = () => (fields.length > 1 ? fields.map((field) => field.text) : [text, ...bothEnds(context.column())])
     judged ??= judgeFillValues(

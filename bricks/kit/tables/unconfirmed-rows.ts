@@ -1,5 +1,5 @@
 import { quoteList } from '../documents/quote-list'
-import { combinesItems, type Reading } from '../releases/reader-rules'
+import { combinesItems, type Reading } from '../reading'
 import { asWarning } from '../warning'
 
 const NAMED_AT_EACH_END = 3

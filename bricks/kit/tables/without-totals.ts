@@ -1,5 +1,5 @@
 import { Fault } from '../fault'
-import { combinesItems, type Reading } from '../releases/reader-rules'
+import { combinesItems, type Reading } from '../reading'
 import type { TextFieldConfig } from '../text-fields'
 import { asWarning } from '../warning'
 import { findTotals, type RowVerdict } from './find-totals'
@@ -12,8 +12,8 @@ interface Cells {
 /** The rows that the settings select from a table. */
 export interface RowSelection<Row> {
   rows: readonly Row[]
-  /** The selected rows that count as data without the reader checks. */
-  unchecked: readonly Row[]
+  /** The selected rows that the workflow may mean to pick by their position. A total among them is not left out unasked. */
+  pickable: readonly Row[]
   /** All rows of the table, since a total may add up rows that a filter leaves out. */
   table: readonly Row[]
   /** The column that is read, or undefined if all are. */
@@ -31,35 +31,22 @@ type TotalsConfig = Pick<TextFieldConfig, 'totals' | 'take'>
  * @throws {Fault} `total_row` for a row that may or may not be data.
  */
 export function withoutTotals<Row extends Cells>(selection: RowSelection<Row>, config: TotalsConfig, reading: Reading): readonly Row[] {
-  const { rows, unchecked, column, describe } = selection
-  if (reading.doubts === 'ignore') return unchecked
-  const findings = config.totals === 'keep' || rows.length < 2 ? new Map<Row, RowVerdict>() : findingsOf(selection, reading)
-  const settings = { ...config, take: column === undefined ? 'all' : config.take }
-  const total = settings.take === 'all' ? unchecked.find((row) => findings.get(row)?.isProven) : undefined
-  // Rows that no brick reads keep their labels, by which a caller can pick the total. A bare list of numbers does not.
-  const isCountedTwice =
-    total !== undefined && combinesItems(reading, column !== undefined) && unchecked.some((row) => findings.get(row)?.role !== 'total')
-  // To leave the total out would correct the sum, but might change an item that another brick picks.
-  if (reading.doubts === 'warn' && isCountedTwice && reading.itemUses.includes('picks'))
-    throw totalRowFault(describe(total), findings.get(total))
-  if (reading.doubts === 'refuse' || isCountedTwice) return checkedRows(selection, findings, settings, reading)
-  const doubtful = taken(unchecked, settings).find((row) => findings.has(row))
-  if (doubtful) reading.explain(mayBeTotalWarning(describe(doubtful), findings.get(doubtful)))
-  return unchecked
+  const findings = config.totals === 'keep' || selection.rows.length < 2 ? new Map<Row, RowVerdict>() : findingsOf(selection)
+  return dataRows(selection, findings, { ...config, take: selection.column === undefined ? 'all' : config.take }, reading)
 }
 
 const taken = <Row>(rows: readonly Row[], { take }: TotalsConfig): readonly Row[] =>
   take === 'all' ? rows : take === 'last' ? rows.slice(-1) : take === 'first' ? rows.slice(0, 1) : []
 
-function checkedRows<Row extends Cells>(
-  { rows, unchecked, describe, skipsTotal }: RowSelection<Row>,
+function dataRows<Row extends Cells>(
+  { rows, pickable, describe, skipsTotal }: RowSelection<Row>,
   findings: ReadonlyMap<Row, RowVerdict>,
   config: TotalsConfig,
   reading: Reading,
 ): readonly Row[] {
   const { totals, take } = config
   const refuse = (row: Row) => totalRowFault(describe(row), findings.get(row))
-  const isLeftOut = (row: Row) => leavesOut(findings.get(row), totals, reading)
+  const isLeftOut = (row: Row) => leavesOut(findings.get(row), totals)
   const data = rows.filter((row) => !isLeftOut(row))
   if (findings.size === 0 || data.length === 0) return rows
   const read = taken(skipsTotal || take === 'all' ? data : rows, config)
@@ -75,27 +62,27 @@ function checkedRows<Row extends Cells>(
   const doubtful = read.find((row) => refused.includes(findings.get(row)?.role ?? ''))
   if (doubtful) throw refuse(doubtful)
   const mayPick = take !== 'all' || reading.itemUses.includes('picks') || !combinesItems(reading, true)
-  const picked = mayPick ? taken(unchecked, config).find(isLeftOut) : undefined
-  if (picked && reading.refusesPickedTotals) throw refuse(picked)
-  if (picked) reading.explain(asWarning(`${describe(picked)} is left out as a total, although the workflow may mean it. Set “Total rows”.`))
+  const picked = mayPick ? taken(pickable, config).find(isLeftOut) : undefined
+  if (picked) throw refuse(picked)
   const named = read.find((row) => findings.has(row) && findings.get(row)?.role !== 'outside')
   if (named) reading.explain(mayBeTotalWarning(describe(named), findings.get(named)))
   return data
 }
 
 /** Whether the setting “Total rows” leaves out a row. */
-function leavesOut(finding: RowVerdict | undefined, totals: TotalsConfig['totals'], { dropsSums }: Reading): boolean {
+function leavesOut(finding: RowVerdict | undefined, totals: TotalsConfig['totals']): boolean {
   if (!finding || finding.role === 'named') return false
   if (finding.role === 'total') return true
-  if (finding.role === 'outside' || (finding.isSumOnly && !dropsSums)) return totals === 'parts' && finding.isOutside === true
+  if (finding.role === 'outside' || finding.isSumOnly) return totals === 'parts' && finding.isOutside === true
   return totals !== undefined
 }
 
 /** Returns the rows that are not plain data. */
-export function findingsOf<Row extends Cells>(
-  { rows, table, column }: Pick<RowSelection<Row>, 'rows' | 'table' | 'column'>,
-  { dropsSums }: Reading,
-): Map<Row, RowVerdict> {
+export function findingsOf<Row extends Cells>({
+  rows,
+  table,
+  column,
+}: Pick<RowSelection<Row>, 'rows' | 'table' | 'column'>): Map<Row, RowVerdict> {
   // A label that all selected rows have, such as the category “Total” of a statistics table, names the series.
   const shared = new Set([...(rows[0]?.cells.keys() ?? [])].filter((at) => rows.every(({ cells }) => isTotalLabel(cells[at] ?? ''))))
   const find = (among: readonly Row[]) => {
@@ -114,7 +101,6 @@ export function findingsOf<Row extends Cells>(
       const finding = inTable?.get(row)
       if (finding?.role === 'total' || finding?.role === 'outside') found.set(row, finding)
     }
-  if (dropsSums) return found
   for (const [row, own] of found) {
     // A filter may have left out the total that decides.
     const finding =
@@ -134,12 +120,6 @@ export function findingsOf<Row extends Cells>(
   }
   return found
 }
-
-/** Says how `refusesPickedTotals` changes the results for these settings, if it does. */
-export const describePickedTotals = ({ totals, take }: TotalsConfig): string | undefined =>
-  totals === undefined && take !== 'one'
-    ? 'This version leaves out a total even where the workflow may mean to read it; version 2 fails there until “Total rows” is set.'
-    : undefined
 
 const OUTSIDE = 'is not part of the table’s total, so it may not be an item'
 

@@ -11,9 +11,8 @@ import { exchange } from './exchange'
 
 const xml = (encoding: string, text: string) => `<?xml version="1.0" encoding="${encoding}"?><name>${text}</name>`
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
-const version4 = httpFetch.earlier.find(({ version }) => version === 4)
 
-/** Serves the bytes, and returns a function that fetches them with a version of HTTP fetch. All fetches share one cache. */
+/** Serves the bytes, and returns a function that fetches them with HTTP fetch. All fetches share one cache. */
 async function serve(bytes: Buffer, contentType = 'application/xml') {
   const server = createServer((_, response) => response.setHeader('content-type', contentType).end(bytes))
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -27,8 +26,7 @@ async function serve(bytes: Buffer, contentType = 'application/xml') {
   const request = (one: HttpRequest) => exchange(outsideRequestSchema.parse(one), { agent, clock, maxRedirects: 0 })
   const http = createHttpCache(clock.nowMs).of('worker', { request })
   const url = `http://127.0.0.1:${server.address().port}/rates`
-  return async (brick = httpFetch, format = 'text') =>
-    (await runBrick(brick, { config: { url, expect: format, maxAgeMs: 60_000 }, http })).outputs.text
+  return async (format = 'text') => (await runBrick(httpFetch, { config: { url, expect: format, maxAgeMs: 60_000 }, http })).outputs.text
 }
 
 it.each([
@@ -71,16 +69,10 @@ it.each([
 
 it('reports such XML as not JSON, so that a source preview requests it again as text', async () => {
   const fetch = await serve(latin1(xml('ISO-8859-1', 'Zürich')))
-  await expect(fetch(httpFetch, 'json')).rejects.toMatchObject({ code: 'not_json' })
+  await expect(fetch('json')).rejects.toMatchObject({ code: 'not_json' })
 })
 
-it('keeps ignoring the declaration in version 4, even if the newest version has cached the response', async () => {
-  const fetch = await serve(latin1(xml('ISO-8859-1', 'Zürich')))
-  await fetch()
-  await expect(fetch(version4)).rejects.toMatchObject({ code: 'http_encoding', message: 'The response is not valid utf-8 text.' })
-})
-
-it('keeps the minus sign of a windows-1252 response in an earlier version too', async () => {
+it('keeps the minus sign of a windows-1252 response', async () => {
   const fetch = await serve(latin1('\x960.75 %'), 'text/plain; charset=windows-1252')
-  expect(await fetch(version4)).toBe('–0.75 %')
+  expect(await fetch()).toBe('–0.75 %')
 })

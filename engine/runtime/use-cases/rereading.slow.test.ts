@@ -97,8 +97,8 @@ function singleGraph({ address, token }) {
   const list = payments.listGraph({ address, token })
   const source = { ...list, nodes: list.nodes.filter(({ id }) => id !== 'pay'), wires: list.wires.filter(({ to }) => to.node !== 'pay') }
   const nodes = {
-    id: ['json-select@6', { path: '$.id', as: 'text' }],
-    amount: ['json-select@6', { path: '$.amount', as: 'decimal' }],
+    id: ['json-select@7', { path: '$.id', as: 'text' }],
+    amount: ['json-select@7', { path: '$.amount', as: 'decimal' }],
     pay: ['safe-calls@2', { safe: address, job: 'invoices', calls }],
   }
   return extend(source, nodes, ['agree.value > id.json', 'agree.value > amount.json', 'id.value > pay.onceId', 'amount.value > pay.amount'])

@@ -1,7 +1,8 @@
-import { RAISED_DIGITS } from '../joined-digits'
 import type { PageElement, PageNode } from './parse-page'
 import { attributeOf, visibleText } from './visible-text'
 
+/** The entry of `markup` and of `html.digitsIn` for raised digits after the number, which the user may confirm as a footnote mark. */
+export const RAISED_DIGITS = '(raised)'
 /** The entry of `markup` for digits that look like a footnote mark, but are not behind a number. */
 const FOOTNOTE = 'footnote'
 const FOOTNOTE_NAME = /(?:^|[\s_-])(?:foot-?note|note-?ref|fn(?:ref)?)(?:$|[\s\d_-])/i

@@ -3,7 +3,6 @@ import { quoteList } from '../../documents/quote-list'
 import { Fault } from '../../fault'
 import { textTooLarge } from '../../text-fields'
 import { columnsOf } from '../describe'
-import { type DigitRules, RAISED_DIGITS } from '../joined-digits'
 import { type CsvSource, MAX_CELLS, tableSource } from '../open-csv'
 import { stepsOf } from '../path'
 import type { Confirmed, ConfirmedHtml } from '../schema'
@@ -68,7 +67,7 @@ interface TableSource extends CsvSource {
 export function openTable(
   table: PageTable,
   { headerRows, dateLine, digitsIn = [] }: ConfirmedHtml,
-  { counted, numbers, skipsRaisedDigits }: { counted?: unknown; numbers?: unknown } & DigitRules = {},
+  { counted, numbers }: { counted?: unknown; numbers?: unknown } = {},
 ): TableSource {
   if (table.isCutOff)
     throw new Fault('not_csv', 'The web page ends inside the table, so it may be cut off.', {
@@ -104,26 +103,20 @@ export function openTable(
       throw sourceChanged(`Row ${number} of the table has ${row.length} cells instead of ${names.length}.`)
     if (row[countedAt]?.text && row[countedAt] === rows[index - 1]?.[countedAt])
       throw sourceChanged(`Row ${number} of the table shares its value with the row above, so the value would count twice.`)
-    const checked = markupAt(index).filter((name) => !(skipsRaisedDigits && name === RAISED_DIGITS))
-    const markup = findNewMarkup(checked, digitsIn)
+    const markup = findNewMarkup(markupAt(index), digitsIn)
     if (markup) throw sourceChanged(`The number in row ${number} of the table now has ${describeMarkup(markup)}.`)
   })
   return { ...source, markupAt }
 }
 
 /** Opens the one table of a page that fits the confirmation. @throws {Fault} `source_changed`, `not_csv`, `text_too_large`. */
-export function openHtml(
-  text: string,
-  html: ConfirmedHtml,
-  confirmed: Confirmed,
-  { joinsDigits, skipsRaisedDigits }: DigitRules = {},
-): CsvSource {
+export function openHtml(text: string, html: ConfirmedHtml, confirmed: Confirmed): CsvSource {
   const { title, tables } = readPage(text)
   const required = columnsOf(confirmed)
   const [table, ...others] = tables.filter((each) => fitsTable(each, html, required))
   const column = stepsOf(confirmed.value.path).at(-1)
-  const checked = { counted: confirmed.rows?.take === 'all' && column, numbers: confirmed.value.as === 'decimal' && !joinsDigits && column }
-  if (table && others.length === 0) return openTable(table, html, { ...checked, skipsRaisedDigits })
+  const checked = { counted: confirmed.rows?.take === 'all' && column, numbers: confirmed.value.as === 'decimal' && column }
+  if (table && others.length === 0) return openTable(table, html, checked)
   const page = title ? `The web page “${title}”` : 'The response'
   if (tables.length === 0) throw sourceChanged(`${page} has no table. It may be a login or an error page.`)
   const wanted = [

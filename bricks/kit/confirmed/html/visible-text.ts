@@ -40,12 +40,12 @@ export function visibleText(
     const isBlank = text.trim() === ''
     // A space would pass for a thousands separator. A time of day may follow its date, and a year its month and day.
     const isApart = isNewLine || (isNewElement && (tail.endsWith(' ') || text.startsWith(' ')))
-    const joinsDigits =
+    const wouldJoinDigits =
       isApart &&
       /\d[.,]? ?$/.test(tail) &&
       /^ ?[.,]?\d(?!\d?:\d\d)/.test(text) &&
       !(/[a-z]\.? \d\d?,? ?$/.test(tail) && /^ ?\d{4}\b/.test(text))
-    const part = (joinsDigits ? ' / ' : isNewLine ? ' ' : '') + text
+    const part = (wouldJoinDigits ? ' / ' : isNewLine ? ' ' : '') + text
     parts.push(part)
     tail = (tail + part).slice(-40).replace(/ +$/, ' ')
     if (!isBlank) [isNewLine, isNewElement] = [false, false]

@@ -46,9 +46,10 @@ describe('a run', () => {
     expect(await run(filtered(NOT_CANCELLED), body)).toEqual({ paid: 2, reason: held('inv-3') })
   })
 
-  it.each([1, 4])('pays nothing if CSV %i reads a renamed column', async (version) => {
-    const body = csvOf(['5,due', '5,cancelled'], 'id,to,amount,state')
-    expect(await run(filtered(NOT_CANCELLED, {}, version), body)).toEqual({ paid: 0, reason: held('inv-1') })
+  it.each([1, 4])('is refused with CSV %i, which dropped currency signs', (version) => {
+    const { compiled, diagnostics } = compile(filtered(NOT_CANCELLED, {}, version), catalogue)
+    expect(compiled).toBeUndefined()
+    expect(diagnostics).toContainEqual(expect.objectContaining({ severity: 'error', code: 'brick_changed', node: 'read' }))
   })
 
   it('pays rows without a flag only if it is optional', async () => {
@@ -101,7 +102,6 @@ describe('a confirmation', () => {
     const withFilter = (change: (node: Graph['nodes'][number]) => object) =>
       propose({ ...graph, nodes: graph.nodes.map((node) => (node.id === 'filter' ? { ...node, ...change(node) } : node)) }, text)
     expect(withFilter(({ config }) => ({ config: { ...config, ifMissing: 'skip' } })).rows).toMatchObject([{ id: 'inv-1' }])
-    expect(withFilter(() => ({ version: 2 })).rows).toMatchObject([{ id: 'inv-1' }])
   })
 
   it.each([

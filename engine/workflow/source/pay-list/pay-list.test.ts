@@ -97,10 +97,10 @@ describe('an unconfirmed list', () => {
     expect(pays(text, listGraph('csv', { where: { status: 'due' } }))).toEqual([1, DAMAGED])
   })
 
-  it('has the ids that version 4 of CSV gave, so that an upgrade pays none again', async () => {
+  it('has the ids that CSV gives rows which no brick pays, so that an upgrade pays none again', async () => {
     const value = `id,to,amount\n${['7.0', '008', '1 001', '"2,002,000"', '12E4', '=" 9"'].map((id) => `${id},${PAYEE},1\n`).join('')}`
     const { brick, config } = listIn(listGraph('csv'))
-    const { outputs } = await runBrick(csv.earlier?.find(({ version }) => version === 4) ?? csv, { inputs: { value } })
+    const { outputs } = await runBrick(csv, { inputs: { value } })
     const before = brick.data?.previewRows?.(config, [outputs.value ?? []].flat())
     expect(before).toHaveLength(6)
     expect(rowsOf(value, listGraph('csv'))).toEqual(before)

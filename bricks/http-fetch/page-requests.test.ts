@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
-import httpFetch from './v1'
+import httpFetch from '.'
 
 const url = 'https://api.example.com/price?a=1'
 
@@ -33,17 +33,9 @@ describe('pages', () => {
     expect((await ran).outputs.body).toEqual([1, 2])
     expect(asked[1]?.url).toBe('https://api.example.com/more?from=1&key=%7Bsecret%3AAPI_KEY%7D')
   })
-  it.each(['https://evil.com/more', '//evil.com/', 'http://api.example.com/', 'https://me:pw@api.example.com/', 'javascript:1'])(
-    'never lead to %s',
-    async (next) => {
-      const { ran, asked } = paged({ pages: 'link', nextPath: '$.next' }, () => ({ items: [1], next }))
-      await expect(ran).rejects.toMatchObject({ code: 'page_elsewhere' })
-      expect(asked).toHaveLength(1)
-    },
-  )
-  it('end where a server leads in a circle', async () => {
+  it('are a fault where a server leads in a circle', async () => {
     const { ran, asked } = paged({ pages: 'link', nextPath: '$.next', maxPages: 20 }, () => ({ items: [1], next: '/again' }))
-    expect((await ran).outputs.body).toEqual([1, 1])
+    await expect(ran).rejects.toMatchObject({ code: 'page_repeated' })
     expect(asked).toHaveLength(2)
   })
   it('may hold more items than a call takes arguments', async () => {
