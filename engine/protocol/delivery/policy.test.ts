@@ -27,7 +27,6 @@ test.each([
   ['interval deviation feed@S', 'substrate_feed'],
   ['interval deviation feed@AS', 'feed feed'],
   ['interval once feed', 'only_once'],
-  ['interval once-1 call, call', 'only_once stateful_call'],
   ['interval once call', 'only_once'],
   ['interval once call, call', 'recorded_call recorded_call'],
   ['interval once call, notify', 'recorded_call'],

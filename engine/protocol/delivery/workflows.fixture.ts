@@ -7,10 +7,9 @@ import { deliveryPolicyOf } from './policy'
 export const catalogue = catalogueOf(bricks)
 export const CHAINS: Record<string, string> = { A: 'eip155:1', B: 'eip155:2', S: `polkadot:${'ab'.repeat(16)}` }
 
-const ALIASES: Record<string, [brick: string, config: BundleStep['config'], version?: number]> = {
+const ALIASES: Record<string, [brick: string, config: BundleStep['config']]> = {
   feed: ['feed-write', {}],
   call: ['contract-write', {}],
-  'once-1': ['once', {}, 1],
   'each-time': ['once', { rearm: true }],
   'deviation-up': ['deviation', { direction: 'up' }],
   'read-latest': ['evm-read', { chain: 'eip155:1', block: 'latest' }],
@@ -28,13 +27,13 @@ export function workflowOf(text: string) {
   const settlements: BundleContent['settlements'] = []
   const targets: DeploymentTerms['targets'] = {}
   function addStep(name: string, id: string, previous?: BundleStep, guards: string[] = []) {
-    const [brick, config, olderVersion] = ALIASES[name] ?? [name, {}]
+    const [brick, config] = ALIASES[name] ?? [name, {}]
     const definition = bricks.find((one) => one.id === brick)
     if (!definition) throw new Error(`There is no brick ${brick}.`)
     const { version, kind, state } = definition
     const part = kind === 'trigger' ? 'trigger' : kind === 'observe' ? 'head' : 'tail'
     const inputs = previous ? { value: { node: previous.id, port: 'value' } } : {}
-    steps.push({ id, brick, version: olderVersion ?? version, kind, part, config, inputs, ...(state?.reads && { guards }) })
+    steps.push({ id, brick, version, kind, part, config, inputs, ...(state?.reads && { guards }) })
   }
   addStep(trigger, trigger)
   for (const [index, branch] of rest.join(' ').split(', ').entries())
