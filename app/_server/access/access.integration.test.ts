@@ -87,7 +87,7 @@ test.each([
   ['a workflow’s admin', 'admin'],
   ['a workflow’s guest', null],
 ] as const)('%s with an owner session has the role %s on that owner’s hidden deployment', async (caller, role) => {
-  expect(await roleOn(await requestFrom(CALLERS[caller], ownerCookie(NOW + 1)), 'deployment:d-hidden')).toBe(role)
+  expect(await roleOn(await requestFrom(CALLERS[caller], ownerCookie(NOW + 1, 'a'.repeat(16))), 'deployment:d-hidden')).toBe(role)
 })
 
 test('a workflow is never mistaken for a run with the same id', async () => {

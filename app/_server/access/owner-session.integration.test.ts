@@ -1,4 +1,4 @@
-import { createHash, createHmac, generateKeyPairSync, sign } from 'node:crypto'
+import { createHmac, generateKeyPairSync, sign } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
@@ -113,9 +113,7 @@ test.each([
 
 test('a browser that signs in again keeps its session id, and any other gets a new one', async () => {
   const idAfter = async (cookie?: string) => (await signInWith({}, requestWith(cookie))).id
-  const oldFields = `${OWNER}.${EXPIRY_MS}`
   expect(await idAfter(cookieOf(FIELDS))).toBe(ID)
-  expect(await idAfter(cookieOf(oldFields))).toBe(createHash('sha256').update(oldFields).digest('hex').slice(0, 16))
   expect(await idAfter(cookieOf(FIELDS, FOREIGN_KEY))).not.toBe(ID)
   expect(await idAfter()).not.toBe(await idAfter())
 })
