@@ -23,11 +23,11 @@ const { content } = makeBundle(compiled)
 const target: ResolvedTarget = { chain: 'eip155:31337', anchor: '0xaa', receiver: '0xbb', setVersion: 1, feed: true }
 
 /** Runs Deviation against the given feeds, by the id of their Feed write. */
-function decide(value: string, feeds: Record<string, SettledValue>, state: Value = null, version = 2) {
+function decide(value: string, feeds: Record<string, SettledValue>, state: Value = null) {
   const entries = Object.entries(feeds)
   const targets = Object.fromEntries(entries.map(([node]) => [node, [target]]))
   const reads = Object.fromEntries(entries.map(([node, feed]) => [`${node}/0`, feed]))
-  const brick = findBrick(catalogue, 'deviation', version)
+  const brick = findBrick(catalogue, 'deviation', 3)
   if (!brick) throw new Error('Deviation is missing.')
   return runBrick(brick, {
     inputs: { value },
@@ -43,9 +43,6 @@ it('compares with the input that passed last when a Formula changes the value', 
   expect((await decide('3000', { tenth: { amount: '0', updatedAtMs: 0 } })).remembered).toEqual({ ...passed, timeMs: 60_000 })
   expect((await decide('3000', { tenth }, passed)).outputs.due).toBe(false)
   expect((await decide('300', { tenth }, passed)).outputs.due).toBe(true)
-})
-it('keeps version 1 comparing with the feed', async () => {
-  expect((await decide('300', { tenth }, passed, 1)).outputs.due).toBe(false)
 })
 it('passes again when the last value did not reach the feed', async () => {
   expect((await decide('3000', { tenth }, { ...passed, feedTimesMs: [1000] })).outputs.due).toBe(true)

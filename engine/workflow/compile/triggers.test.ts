@@ -6,6 +6,7 @@ import { compile } from './compile'
 import { catalogueOf } from './resolve'
 
 const catalogue = catalogueOf(bricks)
+const MARKETS = ['coinbase', 'kraken', 'bitstamp']
 type Config = Graph['nodes'][number]['config']
 type Nodes = Record<string, [string, Config?]>
 
@@ -26,7 +27,12 @@ const codes = (graph: Graph) =>
     .map(({ code, node, severity }) => `${severity} ${code} ${node}`)
 
 describe('a wake-up', () => {
-  const nodes: Nodes = { wake: ['price-move'], oracle: ['price-oracle', { demo: true }], agree: ['median'], feed: ['feed-write'] }
+  const nodes: Nodes = {
+    wake: ['price-move'],
+    oracle: ['price-oracle', { demo: true, sources: MARKETS }],
+    agree: ['median'],
+    feed: ['feed-write'],
+  }
   const read = ['wake.run oracle.run', 'oracle.price agree.value']
   it('that nothing checks again on the way to a write is a warning there', () => {
     expect(codes(graphOf(nodes, ...read, 'agree.value feed.value'))).toEqual(['warning unguarded_wake feed'])
@@ -86,7 +92,7 @@ describe('a message', () => {
     expect(gatewayTrust(graph)).toBe(true)
   })
   it('may wake the committee without being believed', () => {
-    const nodes: Nodes = { hook: ['webhook', told], oracle: ['price-oracle', { demo: true }], agree: ['median'], feed }
+    const nodes: Nodes = { hook: ['webhook', told], oracle: ['price-oracle', { demo: true, sources: MARKETS }], agree: ['median'], feed }
     const graph = graphOf(nodes, 'hook.run oracle.run', 'oracle.price agree.value', 'agree.value feed.value')
     expect(codes(graph)).toEqual([])
     expect(gatewayTrust(graph)).toBe(true)

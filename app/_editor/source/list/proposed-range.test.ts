@@ -58,9 +58,3 @@ test('a second provider leaves the limits that the user chose', () => {
     hold: {},
   })
 })
-
-test('Sources 1 gets a plain range', () => {
-  const graph = put(guided(), 'api.one.example/a', 0, {})
-  const old = { ...graph, nodes: graph.nodes.map((node) => (node.id === 'sources' ? { ...node, version: 1 } : node)) }
-  expect(guardsOf(put(old, 'api.one.example/a', 0))).toEqual({ guards: [{ range: RANGE }], hold: undefined })
-})

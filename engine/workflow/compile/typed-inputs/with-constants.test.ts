@@ -27,7 +27,10 @@ const WIRES = [
 function feed(config: GraphNode['config'], more: readonly (readonly [string, string])[] = []): Graph {
   const wires = [...WIRES, ...more].map(([from, to]) => ({ from: at(from), to: at(to) }))
   const ids = [...new Set(wires.flatMap(({ from, to }) => [from.node, to.node]))]
-  const settings: Record<string, GraphNode['config']> = { convert: config, 'price-oracle': { pair: 'ETH/USD', demo: true } }
+  const settings: Record<string, GraphNode['config']> = {
+    convert: config,
+    'price-oracle': { pair: 'ETH/USD', demo: true, sources: ['coinbase', 'kraken', 'bitstamp'] },
+  }
   const nodes = ids.map((id) => ({ id, brick: id, version: 1, config: settings[id] ?? {}, position: { x: 0, y: 0 } }))
   return { ...emptyGraph(), nodes, wires }
 }
