@@ -40,8 +40,10 @@ it('ignores the name, the layout and the summary', () => {
   expect(listWorkflowChanges(running, { ...running, name: 'Other', nodes, meta: { ...running.meta, summary: 'x' } }, catalogue)).toEqual([])
 })
 
-it('shows the limits that apply after an upgrade leaves them unset', () => {
-  const old = { ...running, nodes: running.nodes.map((node) => (node.brick === 'price-oracle' ? { ...node, version: 5 } : node)) }
+it('shows the limits that apply once they are unset', () => {
+  const limits = { minSources: 4, spreadLimit: '25' }
+  const nodes = running.nodes.map((node) => (node.brick === 'price-oracle' ? { ...node, config: { ...node.config, ...limits } } : node))
+  const old = { ...running, nodes }
   expect(listWorkflowChanges(old, running, catalogue).flatMap(({ settings }) => settings)).toMatchObject([
     { path: ['Min sources'], after: '3\u00a0markets (default)' },
     { path: ['Spread limit'], before: '25\u00a0%', after: '200\u00a0% (default)' },

@@ -104,8 +104,6 @@ test('a Substrate feed is listed with its collection, and without the rest of it
 test('the promise is what the workflow does', () => {
   expect(updateGuaranteeOf(content, node, HOUR)).toMatchObject({ heartbeatMs: HOUR, deviation: { percent: '0.5' } })
   expect(updateGuaranteeOf(content, node, 24 * HOUR).heartbeatMs).toBe(24 * HOUR)
-  const steps = content.plan.steps.map((step) => (step.brick === 'deviation' ? { ...step, version: 2 } : step))
-  expect(updateGuaranteeOf({ ...content, plan: { steps } }, node, 25 * HOUR).heartbeatMs).toBe(24 * HOUR)
   expect(updateGuaranteeOf(content, node, null).heartbeatMs).toBeNull()
   expect(updateGuaranteeOf(contentWith({ percent: '2', direction: 'up' }), node, HOUR).deviation?.rule).toContain('rose by 2')
   const ungated = demo.wires.filter(({ to }) => to.node !== node || to.port !== 'run')

@@ -42,9 +42,9 @@ export interface FlowTraits<Config> {
   checksAge?: true
   /**
    * For bricks that suppress updates while a value is unchanged: the heartbeat interval, after which the brick triggers an update anyway.
-   * With `landingMs`, the interval is an upper limit: on a schedule, the update comes in the last run at least that long before it ends.
+   * The interval is an upper limit: on a schedule, the update comes in the last run at least `landingMs` before it ends.
    */
-  heartbeat?(config: Config): { everyMs: number; path: string; landingMs?: number | undefined }
+  heartbeat?(config: Config): { everyMs: number; path: string; landingMs: number }
   /**
    * For bricks that suppress small changes: the percentage, as a decimal string, by which a value must differ from the last written value
    * to trigger an update.

@@ -1,9 +1,8 @@
-import { describe, expect, test } from 'vitest'
-import { compile } from '../../workflow/compile/compile'
+import { expect, test } from 'vitest'
 import { type Drawn, feedOf, sources } from '../../workflow/compile/feed-names/feeds.fixture'
-import { fixesOf } from '../../workflow/graph/diagnostic'
+import { migrateNodes } from '../../workflow/compile/migrate-nodes'
 import type { Graph } from '../../workflow/graph/graph'
-import { applyUpgrades, upgradeFixOf } from '../../workflow/graph/upgrade'
+import { applyUpgrades } from '../../workflow/graph/upgrade'
 import { ENTRIES } from '../stress/prices/prices.fixture'
 import { listChangedOutputs } from './changed-outputs'
 import { catalogue, contentOf } from './version'
@@ -23,64 +22,29 @@ function pools(...entries: object[]): Graph {
   return feedOf('TKN / ETH', { a: drawn }, 'a.value')
 }
 
-const warningOf = (graph: Graph) => compile(graph, catalogue).diagnostics.find(({ code }) => code === 'newer_version')
-const upgrade = (graph: Graph) => applyUpgrades(graph, [upgradeFixOf(warningOf(graph))])
+const upgrade = (graph: Graph) => applyUpgrades(graph, migrateNodes(graph, catalogue))
 const settingsOf = (graph: Graph) => graph.nodes.find(({ id }) => id === 'a')?.config
 const consequencesOf = (was: Graph, now: Graph) => listChangedOutputs({ was: contentOf(was), now: contentOf(now) }, [], new Map())
 
 const IN_TETHER = { sources: ['coinbase', 'binance', 'okx', 'bybit'] }
 
-describe.each<[string, Graph, RegExp]>([
-  ['Sources 1', urls(1), /more than 5.% apart.*turns on “Market price”/],
-  ['Sources 1 with six URLs', urls(1, {}, 6), /needs 4 sources/],
-  ['Sources 2', urls(2), /more than 25.% apart.*turns on “Market price”/],
-  ['Sources 2 with a wide max spread', urls(2, { maxSpread: '40' }), /more than 40.% apart/],
-  ['Sources 2 with an outlier threshold', urls(2, { outliers: '3' }), /ignores “Outlier threshold”/],
-  [
-    'Sources 2 with two pools',
-    pools(ENTRIES.poolA, ENTRIES.poolB),
-    /one wrong source.*only thin pools show.*stops while all pools are thin/,
-  ],
-  ['Price oracle 4', oracle(4), /needs three markets that agree/],
-  ['Price oracle 5', oracle(5), /more than 25.% apart/],
-  ...[1, 2, 3, 4, 5].map((version) => [`Price oracle ${version} in USDT`, oracle(version, IN_TETHER), /USDT outvote/]),
-])('%s', (_, graph, risk) => {
-  test('is told its risk', () => {
-    expect(warningOf(graph)?.message).toMatch(risk)
-  })
-
-  test('keeps its feed in an upgrade, which is listed as a new version and loosens no guard', () => {
-    const upgraded = upgrade(graph)
-    expect(warningOf(upgraded)).toBeUndefined()
-    expect(contentOf(upgraded)?.settlements).toEqual(contentOf(graph)?.settlements)
-    expect(consequencesOf(graph, upgraded)).toMatchObject([
-      { code: 'output_changed', cause: expect.stringMatching(/^[\w ]+ changes from version \d to version \d\.$/) },
-    ])
-  })
+test.each<[string, Graph]>([
+  ['Sources 1', urls(1)],
+  ['Sources 1 with six URLs', urls(1, {}, 6)],
+  ['Sources 2', urls(2)],
+  ['Sources 2 with an outlier threshold', urls(2, { outliers: '3' })],
+  ['Sources 2 with two pools', pools(ENTRIES.poolA, ENTRIES.poolB)],
+  ...[1, 2, 3, 4, 5].map((version) => [`Price oracle ${version} in USDT`, oracle(version, IN_TETHER)]),
+])('%s goes on after its migration, with the same feed', (_, graph) => {
+  expect(migrateNodes(graph, catalogue).find(({ node }) => node === 'a')).toMatchObject({ needsConfirmation: false })
+  expect(contentOf(upgrade(graph))?.settlements).toMatchObject([{ node: 'feed', feed: { description: graph.name } }])
 })
 
-test('an upgrade keeps a typed range, spread and minimum, and only turns on “Market price”', () => {
+test('a migration keeps a typed range, spread and minimum', () => {
   const old = urls(2, { maxSpread: '2', minSources: 3 })
-  expect(settingsOf(upgrade(old))).toEqual({ ...settingsOf(old), isPrice: true })
+  expect(settingsOf(upgrade(old))).toEqual(settingsOf(old))
   const typed = oracle(5, { ...IN_TETHER, maxSpread: '2', spreadLimit: '10', minSources: 4 })
   expect(settingsOf(upgrade(typed))).toEqual(settingsOf(typed))
-  expect(warningOf(typed)?.choices).toBeUndefined()
-})
-
-test('a number that is no price, and a limit that the owner chose, get no warning', () => {
-  expect([rainfall(2), urls(2, { spreadLimit: '10' })].map(warningOf)).toEqual([undefined, undefined])
-})
-
-test.each<[string, Graph, string]>([
-  ['Sources 2', urls(2, { spreadLimit: '25' }), 'spreadLimit'],
-  ['Price oracle 5', oracle(5, { spreadLimit: '25' }), 'spreadLimit'],
-  ...[1, 2, 3, 4, 5].map((version) => [`Price oracle ${version}`, oracle(version, { minSources: 3 }), 'minSources']),
-])('%s keeps a stored former default, says that it still stops the price, and offers to clear it', (_, graph, key) => {
-  const warning = warningOf(graph)
-  const [kept, cleared] = fixesOf(warning).map(({ config }) => config)
-  expect(warning?.message).toMatch(/The upgrade keeps .* still stops? the price/)
-  expect(kept[key]).toBe(settingsOf(graph)?.[key])
-  expect(cleared).toEqual({ ...kept, [key]: undefined })
 })
 
 const price = (settings: object = {}, count = 3) => urls(3, { isPrice: true, ...settings }, count)

@@ -50,7 +50,7 @@ export function writeSkipsOf({ plan, types, settlements }: BundleContent, catalo
   return skips
 }
 
-/** Returns the writes whose heartbeat is an upper limit, by the id of their step, each with the time that it is allowed to land, in ms. */
+/** Returns the writes that have a heartbeat, by the id of their step, each with the time that it is allowed to land, in ms. */
 export function landingTimesOf({ plan, settlements }: BundleContent, catalogue: Catalogue): Map<string, number> {
   const steps = new Map(plan.steps.map((step) => [step.id, step]))
   return new Map(

@@ -11,13 +11,13 @@ const example = graphSchema.parse(
 )
 type Config = (typeof example)['nodes'][number]['config']
 
-const found = (brick: string, config: Config, heartbeatMs: number, version = 3) =>
+const found = (brick: string, config: Config, heartbeatMs: number) =>
   compile(
     {
       ...example,
       nodes: example.nodes.map((node) =>
         node.brick === 'deviation'
-          ? { ...node, version, config: { ...node.config, heartbeatMs } }
+          ? { ...node, config: { ...node.config, heartbeatMs } }
           : example.wires.every(({ to }) => to.node !== node.id)
             ? { ...node, brick, config }
             : node,
@@ -52,15 +52,13 @@ it.each<[string, Config, number]>([
 ])('a %s of %j does not with one of %i ms', (brick, config, heartbeatMs) => {
   expect(warnings(brick, config, heartbeatMs)).toEqual([])
 })
-it.each<[string, Config, number, string[]]>([
-  ['cron', { expression: '0 18 * * *', timeZone: 'America/New_York' }, 2, ['newer_version']],
-  ['cron', { expression: '0 18 * * *', timeZone: 'America/New_York' }, 3, ['heartbeat_short']],
-  ['cron', { expression: '0 18 * * *' }, 2, ['heartbeat_short']],
-  ['interval', { everyMs: 5 * MINUTE }, 2, ['newer_version']],
-  ['manual', {}, 2, []],
-  ['cron', { expression: 'daily, please' }, 2, ['bad_cron']],
-])('a daily heartbeat after a %s of %j in version %i gives %j', (brick, config, version, codes) => {
-  expect(found(brick, config, DAY, version).map(({ code }) => code)).toEqual(codes)
+it.each<[string, Config, string[]]>([
+  ['cron', { expression: '0 18 * * *', timeZone: 'America/New_York' }, ['heartbeat_short']],
+  ['cron', { expression: '0 18 * * *' }, ['heartbeat_short']],
+  ['interval', { everyMs: 5 * MINUTE }, []],
+  ['manual', {}, []],
+])('a daily heartbeat after a %s of %j gives %j', (brick, config, codes) => {
+  expect(found(brick, config, DAY).map(({ code }) => code)).toEqual(codes)
 })
 it('leaves a schedule that cannot be read to its own message', () => {
   expect(found('cron', { expression: 'every minute, please' }, MINUTE)).toMatchObject([{ severity: 'error', code: 'bad_cron' }])

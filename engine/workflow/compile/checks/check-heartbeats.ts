@@ -15,9 +15,9 @@ export function checkHeartbeats(nodes: readonly ResolvedNode[]): Diagnostic[] {
     if (!heartbeat) return []
     const { everyMs, path } = heartbeat
     const canSkip = (heartbeatMs: number) => {
-      const landingMs = brick.flow?.heartbeat?.({ ...config, [path]: heartbeatMs }).landingMs
-      // Under an upper limit, a run may skip only if the write of the run after it still lands in time.
-      return landingMs === undefined ? hasRunsWithin(times, heartbeatMs) : hasRunsWithin(times, heartbeatMs - landingMs + 1, 2)
+      const { landingMs } = brick.flow?.heartbeat?.({ ...config, [path]: heartbeatMs }) ?? heartbeat
+      // A run may skip only if the write of the run after it still lands in time.
+      return hasRunsWithin(times, heartbeatMs - landingMs + 1, 2)
     }
     const intervalMs = canSkip(everyMs) ? undefined : shortestRunIntervalMs(trigger.brick, trigger.config, 0)
     if (intervalMs === undefined) return []
