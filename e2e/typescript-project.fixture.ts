@@ -4,8 +4,11 @@ import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
 const root = path.resolve(import.meta.dirname, '..')
-const PAGES = ['docs/typescript.md', 'docs/reference/sdk-recipes.md']
-const manual = PAGES.map((file) => readFileSync(path.join(root, file), 'utf8')).join('\n')
+
+/** Reads a page of the manual, or of the one in the folder `PHAT_TEST_MANUAL`. */
+export const readManual = (page: string): string => readFileSync(path.resolve(root, process.env.PHAT_TEST_MANUAL ?? 'docs', page), 'utf8')
+
+const manual = ['typescript.md', 'reference/sdk-recipes.md'].map(readManual).join('\n')
 /** The manual’s examples, by the file name in their first line. */
 const examples = new Map([...manual.matchAll(/^```ts\n\/\/ (\S+)\n(.*?)^```/gms)].map(([, name = '', code = '']) => [name, code]))
 
