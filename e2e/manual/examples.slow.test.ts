@@ -21,10 +21,10 @@ import { createProject, readManual } from '../typescript-project.fixture'
 const root = path.resolve(import.meta.dirname, '../..')
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-manual-'))
 const blocks = [...readManual('reference/api.md').matchAll(/^```[jt]s\n(.*?)^```/gms)].map(([, code]) => code)
-let installation
-let api
-let client
-let project
+let installation: Awaited<ReturnType<typeof serveInstallation>>
+let api: Awaited<ReturnType<typeof serveApi>>
+let client: ReturnType<typeof createClient>
+let project: ReturnType<typeof createProject>
 
 beforeAll(async () => {
   await cryptoWaitReady()
