@@ -20,7 +20,8 @@ import { createProject, readManual } from '../typescript-project.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-manual-'))
-const blocks = [...readManual('reference/api.md').matchAll(/^```[jt]s\n(.*?)^```/gms)].map(([, code]) => code)
+const page = readManual('reference/api.md')
+const blocks = [...page.matchAll(/^```[jt]s\n(.*?)^```/gms)].map(([, code]) => code)
 let installation: Awaited<ReturnType<typeof serveInstallation>>
 let api: Awaited<ReturnType<typeof serveApi>>
 let client: ReturnType<typeof createClient>
@@ -50,6 +51,15 @@ function blockWith(text: string): string {
   return block
 }
 
+/** Puts a block into the deploy script, in place of the statements that the text before the block names. */
+function variantWith(block: string): string {
+  const [, first, last] = [...page.slice(0, page.indexOf(block)).matchAll(/from `(const \w+)` to `(const \w+)`/g)].at(-1) ?? []
+  const script = blockWith('generateKeyPairSync')
+  const replaced = new RegExp(`^${first} = .*?^${last} = .*?\n(?=const |\n)`, 'ms')
+  expect(script).toMatch(replaced)
+  return script.replace(replaced, () => block)
+}
+
 /** Runs a script against the installation, and returns what it prints. */
 async function run(script: string, ...args: string[]): Promise<string> {
   writeFileSync(path.join(folder, 'script.mjs'), script.replace(/http:\/\/127\.0\.0\.1:3000|https:\/\/phat\.example\.com/g, api.url))
@@ -75,8 +85,14 @@ test('the workflows in TypeScript compile, and their tests pass', () => {
   }
 })
 
-test('the script that needs only Node.js deploys a workflow', async () => {
+test('the script with a new key deploys a workflow', async () => {
   expect(await deployWith(blockWith('generateKeyPairSync'))).toMatchObject({ status: 'running' })
+})
+
+test('its variant deploys on the first generation', async () => {
+  const block = blockWith('Phat Bricks deployment')
+  const { terms } = await deployWith(block.includes('generateKeyPairSync') ? block : variantWith(block))
+  expect(terms.chains).toBeUndefined()
 })
 
 test('its variant deploys on named operators', async () => {
@@ -88,10 +104,7 @@ test('its variant deploys on named operators', async () => {
   installation.engine.deploy = (request) => readyOperators(store, request).then(() => deploy(request))
   try {
     await readyOperators(store, { signed: installation.owner.deploy(terms), bundleText: bundle.text })
-    const script = blockWith('generateKeyPairSync').replace(/^const act = .*?^const text = .*?join\('\\n'\)\n/ms, () =>
-      blockWith("call('operators')"),
-    )
-    expect((await deployWith(script)).terms.committee.operators).toHaveLength(4)
+    expect((await deployWith(variantWith(blockWith("call('operators')")))).terms.committee.operators).toHaveLength(4)
   } finally {
     installation.engine.deploy = deploy
     await store.close()
