@@ -16,6 +16,7 @@ import { bundleOf, feedGraph, termsOf } from '../../engine/runtime/testing/insta
 import { secondGeneration, testOperators } from '../../engine/runtime/testing/second-generation.fixture'
 import { actMessage } from '../../engine/sdk'
 import { createClient } from '../../engine/sdk/client'
+import { buildSdk } from '../../scripts/build/sdk.mjs'
 import { createProject, readManual } from '../typescript-project.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -24,13 +25,21 @@ const page = readManual('reference/api.md')
 const blocks = [...page.matchAll(/^```[jt]s\n(.*?)^```/gms)].map(([, code]) => code)
 let installation: Awaited<ReturnType<typeof serveInstallation>>
 let api: Awaited<ReturnType<typeof serveApi>>
+let store: ReturnType<typeof createStore>
+let bundle: ReturnType<typeof bundleOf>
 let client: ReturnType<typeof createClient>
 let project: ReturnType<typeof createProject>
 
 beforeAll(async () => {
-  await cryptoWaitReady()
+  await Promise.all([cryptoWaitReady(), buildSdk(root)])
   installation = await serveInstallation()
-  api = await serveApi((_, reply) => reply())
+  store = createStore(installation.engine.settings.databaseUrl, { connections: 1 })
+  bundle = bundleOf(feedGraph(installation.source.origin))
+  api = await serveApi(async (operation, reply, body) => {
+    // The script’s key is new, so the nodes can accept it only now.
+    if (operation === 'deploy') await readyOperators(store, { signed: JSON.parse(body).signed, bundleText: bundle.text })
+    return reply()
+  })
   client = createClient({ url: api.url })
   project = createProject(folder)
   mkdirSync(path.join(folder, 'node_modules/@polkadot'))
@@ -38,9 +47,10 @@ beforeAll(async () => {
     symlinkSync(path.join(root, 'node_modules/@polkadot', name), path.join(folder, 'node_modules/@polkadot', name))
   symlinkSync(root, path.join(folder, 'node_modules/phat-bricks'))
   project.write('feed.json', JSON.stringify(feedGraph(installation.source.origin)))
-})
+}, 180_000)
 afterAll(async () => {
   api.close()
+  await store.close()
   await installation.close()
   rmSync(folder, { recursive: true })
 })
@@ -91,24 +101,14 @@ test('the script with a new key deploys a workflow', async () => {
 
 test('its variant deploys on the first generation', async () => {
   const block = blockWith('Phat Bricks deployment')
-  const { terms } = await deployWith(block.includes('generateKeyPairSync') ? block : variantWith(block))
-  expect(terms.chains).toBeUndefined()
+  expect(await deployWith(block.includes('generateKeyPairSync') ? block : variantWith(block))).toMatchObject({ generation: 1 })
 })
 
 test('its variant deploys on named operators', async () => {
-  const store = createStore(installation.engine.settings.databaseUrl, { connections: 1 })
-  const bundle = bundleOf(feedGraph(installation.source.origin))
   const terms = { ...termsOf(bundle, 4), ...secondGeneration(testOperators('North', 'East', 'South', 'West')) }
-  const { deploy } = installation.engine
-  // The script’s key is new, so the nodes accept it only once it is known.
-  installation.engine.deploy = (request) => readyOperators(store, request).then(() => deploy(request))
-  try {
-    await readyOperators(store, { signed: installation.owner.deploy(terms), bundleText: bundle.text })
-    expect((await deployWith(variantWith(blockWith("call('operators')")))).terms.committee.operators).toHaveLength(4)
-  } finally {
-    installation.engine.deploy = deploy
-    await store.close()
-  }
+  await readyOperators(store, { signed: installation.owner.deploy(terms), bundleText: bundle.text })
+  const { policy } = await deployWith(variantWith(blockWith("call('operators')")))
+  expect(policy).toEqual(terms.committee)
 })
 
 test('the client’s example prints each failing deployment', async () => {
