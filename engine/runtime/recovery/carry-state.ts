@@ -6,7 +6,7 @@ import { operatorCards } from '../../protocol/committee/committee'
 import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import type { RuntimeDeps } from '../deps'
-import { deploymentOfTask, type LoadedVersion, loadSignedVersion } from '../runs/load'
+import { deploymentOfTask, type LoadedVersion, loadSignedVersion, type SignedVersion } from '../runs/load'
 import { NO_DRAW, type StateWriter } from '../runs/state'
 import { askOperators, describeShortfall, isRefused, stateUnavailableFault } from './ask-operators'
 
@@ -23,7 +23,7 @@ const TOOK_OVER = 'took over the state of the simulated workers'
 /** Returns the state that a version’s operators must take over before their first run, if any. The consent may be an earlier version’s. */
 export async function findPendingCarry(
   deps: Pick<RuntimeDeps, 'store'>,
-  loaded: LoadedVersion,
+  loaded: SignedVersion,
   { version: row, values }: StateSnapshot,
   writer: StateWriter | null,
 ): Promise<PendingCarry | null> {
