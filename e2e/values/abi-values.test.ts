@@ -157,7 +157,7 @@ async function enter(place, way: string, index: number, text: string, versions: 
   const messages = [...run.diagnostics.map(({ port = '', message }) => `${port} ${message}`), ...faults].join('\n')
   const payload = run.status === 'completed' ? run.writes[0]?.payload : undefined
   const data = payload || read ? concat([toFunctionSelector(signature), place.encoded({ payload, read })]) : undefined
-  return { decoded: data && (await chain.call({ to: receiver, data })), messages, codes: run.diagnostics.map(({ code }) => code) }
+  return { decoded: data && (await chain.call({ to: receiver, data })), messages }
 }
 
 const waysOf = (place): [way: string, spelling: string][] => [
@@ -202,13 +202,12 @@ describe.each(Object.entries(PLACES))('%s', (_, place) => {
     await fc.assert(property, { numRuns: RUNS })
   })
 
-  it('in the versions of 0.5.0, sends the value or refuses it, and warns exactly when it sends another', async () => {
+  it('in the versions of 0.5.0, sends the value or refuses it', async () => {
     const versions = { contractWrite: 4, encode: 2, answer: 1, safeCalls: 2, evmRead: 4 }
     const property = fc.asyncProperty(anyCall, fc.constantFrom(...Object.values(SPELLINGS)), async ({ index, value }, spelling) => {
       const text = spell(TYPES[index], value, spelling)
-      const { decoded, codes } = await enter(place, 'typed', index, text, versions)
-      fc.pre(decoded !== undefined)
-      expect(codes.includes('value_misread'), `${solidityType(TYPES[index])}: ${text}`).toBe(decoded !== digestOf(TYPES[index], value))
+      const { decoded } = await enter(place, 'typed', index, text, versions)
+      expect([digestOf(TYPES[index], value), undefined], `${solidityType(TYPES[index])}: ${text}`).toContain(decoded)
     })
     const examples = [
       [{ index: 0, value: 8453n }, SPELLINGS['hex numbers']],

@@ -30,7 +30,11 @@ export interface StoredBrick {
 export type Verdict = { verdict: 'same' } | { verdict: 'corrected' | 'reinterpreted'; change: string }
 
 /** Today’s settings for a stored brick, with its former defaults written out, and the verdict. */
-export type Migration = Verdict & { settings: Readonly<Record<string, unknown>> }
+export type Migration = Verdict & {
+  settings: Readonly<Record<string, unknown>>
+  /** Set for a version that chose the type of a typed value by trial. A value that it misread then counts as `reinterpreted`. */
+  guessedInputTypes?: boolean
+}
 
 /**
  * A brick’s `migrate.ts`. It is pure, and must not throw on settings that are incomplete or invalid, which the compiler reports later.

@@ -8,7 +8,7 @@ import { type Catalogue, findBrick } from './catalogue'
 import { runOrder } from './order'
 import { guessOutputs, typeOf } from './resolve'
 import { hasRunsWithin, runTimesOf } from './run-times'
-import { constantsAt, withConstants } from './typed-inputs'
+import { constantsAt, findMisreadConstants, findMisreadInputs, withConstants } from './typed-inputs'
 
 /** A node of an earlier brick version, carried over to today’s. `config` has its settings without the values typed into its inputs. */
 export type NodeMigration = Verdict & {
@@ -18,6 +18,7 @@ export type NodeMigration = Verdict & {
   config: GraphNode['config']
   /** Whether the owner must confirm the change: a workflow has an error until then, and a running deployment is held. */
   needsConfirmation: boolean
+  guessedInputTypes?: boolean
 }
 
 /** What a brick’s migration may know beside its settings. */
@@ -58,7 +59,11 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
     const brick = findBrick(catalogue, node.brick, node.version)
     if (brick) migrations.set(node.id, migrateNode(node, brick))
   }
-  const running = withConstants(bypass(applyUpgrades(graph, [...migrations.values()])), catalogue).graph
+  const upgraded = bypass(applyUpgrades(graph, [...migrations.values()]))
+  const guessing = new Set([...migrations.values()].flatMap(({ node, guessedInputTypes }) => (guessedInputTypes ? node : [])))
+  const misreadInputs = findMisreadInputs(upgraded, guessing, catalogue)
+  const misreadConstants = findMisreadConstants(graph, upgraded, catalogue)
+  const { graph: running, settings: typedSettings } = withConstants(upgraded, catalogue)
   const nodes = new Map(running.nodes.map((node) => [node.id, node]))
   const bricks = new Map(running.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
   const incoming = new Map<string, Wire[]>()
@@ -80,15 +85,22 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
       const type = types.get(`${from.node}.${from.port}`)
       if (type !== undefined) inputs[to.port] = typeOf(type)
     }
+    const misread = misreadConstants.find(({ constant }) => constant === id)
     if (stored) {
-      const migration = migrateNode(stored, brick, {
-        inputs,
+      const typed = typedSettings.filter((one) => one.node === id).map(({ setting }) => [setting, node.config[setting]])
+      const config = misread?.settings ?? { ...stored.config, ...Object.fromEntries(typed) }
+      const formerTypes = [...misreadInputs, ...misreadConstants].flatMap((one) =>
+        one.node === id && one.type ? [[one.port, typeOf(one.type)]] : [],
+      )
+      const own = migrateNode({ ...stored, config }, brick, {
+        inputs: { ...inputs, ...Object.fromEntries(formerTypes) },
         constants: constantsAt(wires, nodes),
         isWired: (output) => running.wires.some(({ from }) => from.node === id && from.port === output),
         isFromContract: (input) => isFromContract(wires.find(({ to }) => to.port === input)?.from),
         hasRunsWithin: (spanMs) => trigger && schedulesRunsWithin(bricks.get(trigger.id), trigger.config, spanMs),
         isChainTriggered: trigger && bricks.get(trigger.id)?.trigger?.watch !== undefined,
       })
+      const migration = withReinterpretation(own, (misread ?? misreadInputs.find((one) => one.node === id))?.change)
       migrations.set(id, migration)
       nodes.set(id, { ...node, config: migration.config })
     }
@@ -101,6 +113,12 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
     const mayRepeatWork = migration.verdict === 'corrected' && critical.has(migration.node)
     return { ...migration, needsConfirmation: nodes.has(migration.node) && (migration.needsConfirmation || mayRepeatWork) }
   })
+}
+
+function withReinterpretation(migration: NodeMigration, change: string | undefined): NodeMigration {
+  if (change === undefined) return migration
+  const changes = migration.verdict === 'same' ? change : `${change} ${migration.change}`
+  return { ...migration, verdict: 'reinterpreted', change: changes, needsConfirmation: true }
 }
 
 function schedulesRunsWithin(trigger: Brick | undefined, settings: GraphNode['config'], spanMs: number): boolean | undefined {

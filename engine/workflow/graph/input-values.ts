@@ -2,10 +2,7 @@ import { plainLiteral } from '../../../bricks/kit/json/json'
 import type { GraphNode } from './graph'
 import type { Json } from './settings-path'
 
-/**
- * The setting that holds the values typed into a brick’s inputs: input port → text. Releases that do not know this key still open the
- * graph, and warn that they ignore it.
- */
+/** The setting that holds the values typed into a brick’s inputs: input port → text. */
 export const INPUT_VALUES = '$inputs'
 
 /** The values of a brick’s inputs as the file has them. The editor writes text, but a file or a parameter can give any JSON. */

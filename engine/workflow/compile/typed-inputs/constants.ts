@@ -23,7 +23,6 @@ export function bricksNeeded(graph: Pick<Graph, 'nodes'> & Partial<Pick<Graph, '
 
 interface Source {
   brick: string
-  version: number
   config: Readonly<Record<string, unknown>>
 }
 
@@ -37,9 +36,8 @@ export const constantsAt = (wires: readonly Wire[], nodes: ReadonlyMap<string, S
     }),
   )
 
-function storedTextOfConstant({ version, config: { value, type = 'decimal' } }: Source): string | undefined {
+function storedTextOfConstant({ config: { value, type = 'decimal' } }: Source): string | undefined {
   if (typeof value !== 'string') return undefined
-  if (version === 1) return value
   try {
     const wireType = parseType(String(type))
     return storedTextOf(wireType, value, readTypedText(wireType, value))

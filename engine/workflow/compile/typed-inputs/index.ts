@@ -1,2 +1,3 @@
 export { bricksNeeded, constantsAt } from './constants'
+export { findMisreadConstants, findMisreadInputs } from './migrate'
 export { moveDiagnosticsToInputs, withConstants } from './with-constants'

@@ -9,12 +9,9 @@ import { CONSTANT } from './constants'
 /** A value that the file gives for an unwired input. `node` has its settings without the typed values. */
 export interface TypedInput {
   node: GraphNode
-  brick: Brick
   port: string
   spec: InputPort
   raw: Json
-  /** The values of all of the brick’s unwired inputs, by port. */
-  siblings: Readonly<Record<string, Json>>
 }
 
 /** The Constant that supplies an input, if the value is used, and what is wrong with the value. */

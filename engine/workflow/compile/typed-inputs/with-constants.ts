@@ -4,8 +4,6 @@ import { INPUT_VALUES, inputTextOf, rawInputValues } from '../../graph/input-val
 import { type Catalogue, findBrick } from '../catalogue'
 import { constantIdOf } from './constants'
 import { pathOfInput, portsOf, readInput, type TypedInput } from './read-input'
-import { readReleasedInput } from './released-reading'
-import { predatesDeclaredTypes } from './released-versions'
 
 /** A graph in which typed-in values have become Constant bricks, or settings where their port says so. */
 export interface WithConstants {
@@ -27,14 +25,13 @@ export function withConstants(graph: Graph, catalogue: Catalogue): WithConstants
   const constants: GraphNode[] = []
   const configs = new Map(graph.nodes.map((node) => [node.id, withoutValues(node).config]))
   for (const input of typedInputsOf(graph, catalogue)) {
-    const { node, brick, port, spec, raw } = input
-    const isReleased = predatesDeclaredTypes(brick)
-    if (spec.setting !== undefined && !isReleased) {
+    const { node, port, spec, raw } = input
+    if (spec.setting !== undefined) {
       configs.set(node.id, { ...configs.get(node.id), [spec.setting]: inputTextOf(raw) })
       settings.push({ node: node.id, port, setting: spec.setting })
       continue
     }
-    const { constant, diagnostic } = isReleased ? readReleasedInput(input, catalogue) : readInput(input)
+    const { constant, diagnostic } = readInput(input)
     if (diagnostic) diagnostics.push(diagnostic)
     if (!constant) continue
     const id = freeId(constantIdOf(node.id, port), taken)
@@ -47,7 +44,7 @@ export function withConstants(graph: Graph, catalogue: Catalogue): WithConstants
 }
 
 /** Lists the values by node id and port, so that array order never matters. */
-function typedInputsOf(graph: Graph, catalogue: Catalogue): TypedInput[] {
+export function typedInputsOf(graph: Graph, catalogue: Catalogue): TypedInput[] {
   const wired = new Set(graph.wires.map(({ to }) => `${to.node}.${to.port}`))
   return graph.nodes
     .toSorted((a, b) => (a.id < b.id ? -1 : 1))
@@ -58,10 +55,9 @@ function typedInputsOf(graph: Graph, catalogue: Catalogue): TypedInput[] {
       const node = withoutValues(typed)
       const ports = portsOf(brick, node.config)
       // A wire takes precedence over a typed-in value, and an input that the settings have removed needs none.
-      const siblings = Object.fromEntries(values.filter(([port]) => Object.hasOwn(ports, port) && !wired.has(`${node.id}.${port}`)))
       return values.flatMap(([port, raw]) => {
-        const spec = Object.hasOwn(siblings, port) ? ports[port] : undefined
-        return spec ? [{ node, brick, port, spec, raw, siblings }] : []
+        const spec = Object.hasOwn(ports, port) && !wired.has(`${node.id}.${port}`) ? ports[port] : undefined
+        return spec ? [{ node, port, spec, raw }] : []
       })
     })
 }

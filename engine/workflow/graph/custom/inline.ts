@@ -1,4 +1,4 @@
-import { describeNearest, Fault, truncate } from '../../../../bricks/kit'
+import { describeNearest, Fault } from '../../../../bricks/kit'
 import type { Diagnostic } from '../diagnostic'
 import {
   type BrickDefinition,
@@ -10,7 +10,7 @@ import {
   type PortRef,
   type Wire,
 } from '../graph'
-import { INPUT_VALUES, inputTextOf, rawInputValues } from '../input-values'
+import { INPUT_VALUES, rawInputValues } from '../input-values'
 import { ownEntryOf } from '../of-node'
 import { checkValues, createMatcher } from '../parameters/apply-parameters'
 import { type Bindable, type Budget, createBudget, sameJson, tooLarge, withDefaults, writeParameters } from '../parameters/write-parameters'
@@ -240,11 +240,9 @@ function instantiate(
   }
   const written = writeParameters({ nodes: [...placed.values()], targets }, parameters, chargeBudget)
   if (!node.disabled) diagnostics.push(...checkTargets(node, written, chosenTargets), ...checkWritten(node, written, parameters))
-  if (!node.disabled) diagnostics.push(...checkIgnoredInputs(node, definition))
-  const typed = Object.entries(rawInputValues(node)).flatMap(([name, text]): Parameter | [] => {
-    if (typeof text !== 'string') return []
+  const typed = Object.entries(rawInputValues(node)).map(([name, raw]): Parameter => {
     const settings = (inputs.get(name) ?? []).map((to) => ({ node: to.node, path: [INPUT_VALUES, to.port] }))
-    return { name, label: name, type: 'text', default: text, settings }
+    return { name, label: name, type: 'text', default: raw, settings }
   })
   // A disabled instance overrides a parameter that enables one of its bricks.
   const nodes = writeParameters(written, typed, chargeBudget).nodes.map(
@@ -254,13 +252,3 @@ function instantiate(
   const instance: Instance = { node, definition, nodes, wires, inputs, outputs, parameters }
   return { instance, targets: written.targets }
 }
-
-/** Released custom bricks ignore an input’s value unless it is text, and their bundle ids depend on that. */
-const checkIgnoredInputs = (node: GraphNode, { inputs }: BrickDefinition): Diagnostic[] =>
-  Object.entries(rawInputValues(node)).flatMap(([name, raw]): Diagnostic | [] => {
-    if (typeof raw === 'string' || !inputs.some((input) => input.name === name)) return []
-    const [path, value] = [`${INPUT_VALUES}.${name}`, inputTextOf(raw)]
-    const message = `A custom brick ignores ${truncate(value, 100)} at “${name}”, because it is not text, and uses the input’s default instead.`
-    const fix = { kind: 'set-config', title: 'Write it as text', node: node.id, path, value } as const
-    return { severity: 'warning', code: 'parameter_mismatch', node: node.id, path, message, fix }
-  })
