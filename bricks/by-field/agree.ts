@@ -12,10 +12,8 @@ export const portOf = (name: string): string | undefined =>
  * Assesses each field with its own strategy over all workers. Only workers whose values are accepted in every field are combined, so that
  * one quorum supports the whole record.
  */
-export const agreeByField =
-  ({ ignoreCase, refusesSeconds }: { ignoreCase: boolean; refusesSeconds: boolean }): AgreeRule<ByFieldConfig> =>
-  (votes, config, policy, inputTypes) => {
-    const plans = planFields(config, inputTypes?.value, ignoreCase)
+export const agreeByField: AgreeRule<ByFieldConfig> = (votes, config, policy, inputTypes) => {
+    const plans = planFields(config, inputTypes?.value)
     const fields = plans.map((plan) => {
       const reported = votes.flatMap(({ worker, inputs: { value } }): ReportedValue[] => {
         const read = value === undefined ? undefined : plan.read(value)
@@ -51,7 +49,7 @@ export const agreeByField =
       agreed.push([plan, plan.write(value)])
     }
     // A record’s times have their unit already, but JSON has only numbers.
-    if (refusesSeconds && inputTypes?.value?.kind !== 'record') {
+    if (inputTypes?.value?.kind !== 'record') {
       const seconds = agreed.map(([{ name, type }, value]) => describeSecondsIn(type, value, `“${name}”`)).find(Boolean)
       if (seconds !== undefined) return refuse(`${seconds} Read it as a decimal, and give it its unit with a Time brick.`, counted.size)
     }

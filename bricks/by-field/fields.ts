@@ -32,13 +32,11 @@ export interface FieldPlan {
 const NUMERIC = new Set(['decimal', 'price', 'time'])
 const isNumeric = (fieldStrategy: FieldStrategy): boolean => fieldStrategy === 'median' || fieldStrategy === 'mean-trimmed'
 
-/**
- * Plans the fields for an input type: those in the settings, or else every field of a record. `ignoreCase` applies to the mode strategy.
- */
-export function planFields({ fields }: ByFieldConfig, input: WireType | undefined, ignoreCase: boolean): FieldPlan[] {
+/** Plans the fields for an input type: those in the settings, or else every field of a record. */
+export function planFields({ fields }: ByFieldConfig, input: WireType | undefined): FieldPlan[] {
   const record = input?.kind === 'record' ? input.fields : undefined
   const wanted = fields.length > 0 || !record ? fields : Object.entries(record).map(([name, type]) => defaultSettingFor(name, type))
-  return wanted.map((setting) => (record ? fromRecord(setting, record, ignoreCase) : fromJson(setting, ignoreCase)))
+  return wanted.map((setting) => (record ? fromRecord(setting, record) : fromJson(setting)))
 }
 
 function defaultSettingFor(name: string, type: WireType): FieldSetting {
@@ -46,7 +44,7 @@ function defaultSettingFor(name: string, type: WireType): FieldSetting {
   return { ...fieldSetting.parse({ name: 'a' }), name, take }
 }
 
-function fromRecord(setting: FieldSetting, fields: Readonly<Record<string, WireType>>, ignoreCase: boolean): FieldPlan {
+function fromRecord(setting: FieldSetting, fields: Readonly<Record<string, WireType>>): FieldPlan {
   const { name, take } = setting
   const found = Object.hasOwn(fields, name) ? fields[name] : undefined
   const unwrapped = found?.kind === 'optional' ? found.of : found
@@ -55,7 +53,7 @@ function fromRecord(setting: FieldSetting, fields: Readonly<Record<string, WireT
   return {
     name,
     take,
-    strategy: strategyOf(setting, ignoreCase),
+    strategy: strategyOf(setting),
     type: take === 'mean-trimmed' && type.kind === 'decimal' && type.unit !== undefined ? { kind: 'decimal', unit: type.unit } : type,
     refusal: !found
       ? `The record has no field “${name}”.`
@@ -71,7 +69,7 @@ function fromRecord(setting: FieldSetting, fields: Readonly<Record<string, WireT
   }
 }
 
-function fromJson(setting: FieldSetting, ignoreCase: boolean): FieldPlan {
+function fromJson(setting: FieldSetting): FieldPlan {
   const { name, take, unit } = setting
   const as = setting.as === 'auto' ? (isNumeric(take) ? 'decimal' : 'json') : setting.as
   const item: WireType = as === 'decimal' ? (unit === '' ? { kind: 'decimal' } : { kind: 'decimal', unit }) : { kind: as }
@@ -79,7 +77,7 @@ function fromJson(setting: FieldSetting, ignoreCase: boolean): FieldPlan {
   return {
     name,
     take,
-    strategy: strategyOf(setting, ignoreCase),
+    strategy: strategyOf(setting),
     type: take === 'union' ? { kind: 'list', of: item } : item,
     refusal: isNumeric(take) && !NUMERIC.has(as) ? `“${name}” is read as ${as}, but ${take} needs numbers.` : undefined,
     read(value) {
@@ -122,7 +120,7 @@ function fieldOf(record: Value, name: string): Value | undefined {
 /** Rounds an agreed time to an integer, since a mean can have a fraction. */
 const roundToInteger = (agreed: Value): Value => Number(rescale(readDecimal(amountOf(agreed) ?? '0'), 0).coefficient)
 
-function strategyOf({ take, within, orWithin }: FieldSetting, ignoreCase: boolean): Strategy {
+function strategyOf({ take, within, orWithin }: FieldSetting): Strategy {
   const tolerance = { maxDispersion: within, maxDispersionAbs: orWithin }
   switch (take) {
     case 'median':
@@ -132,7 +130,7 @@ function strategyOf({ take, within, orWithin }: FieldSetting, ignoreCase: boolea
     case 'identical':
       return identical
     case 'mode':
-      return mode({ ignoreCase })
+      return mode({ ignoreCase: false })
     case 'union':
       return union
   }

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import { outputTypes, parseType, type Value } from '../kit'
 import { agreeWith, committee, inliersOf } from '../kit/agree/votes.fixture'
 import byField from '.'
-import v1 from './v1'
 
 const fields = [
   { name: 'price', take: 'median' },
@@ -59,13 +58,10 @@ describe('agreement by field', () => {
   })
 })
 
-it('version 1 goes on writing the mode of a text small, and says so', () => {
+it('keeps the mode of a text as the workers report it', () => {
   const config = { fields: [{ name: 'city', take: 'mode', as: 'text' }] }
   const votes = Array<Value>(7).fill({ city: 'New  York' })
-  expect(agreeWith(v1, votes, { config, type: 'json' })).toMatchObject({ outputs: { city: 'new york' } })
   expect(agreeWith(byField, votes, { config, type: 'json' })).toMatchObject({ outputs: { city: 'New  York' } })
-  expect(v1.replaced.differs(v1.config.parse(config))).toContain('“city”')
-  expect(v1.replaced.differs(v1.config.parse({}))).toBeUndefined()
 })
 
 describe('fields of JSON', () => {
@@ -179,5 +175,4 @@ it('refuses a time in JSON that could be seconds', () => {
     ok: false,
     message: expect.stringContaining('2030-01-01T00:00:00Z as Unix seconds'),
   })
-  expect(agreeWith(v1, votes(1_893_456_000), given)).toMatchObject({ ok: true })
 })

@@ -1,19 +1,19 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
 import { checkComparedText, withoutOptional } from '../kit/comparison'
 import { checkTypedText } from '../kit/typed-text'
-import { type ConditionConfig, isOrder, type Operator, takesRight, type Version3Config } from './config'
+import { type ConditionConfig, isOrder, type Operator, takesRight } from './config'
 
 const isAmount = ({ kind }: WireType): boolean => kind === 'decimal' || kind === 'price'
 
 /** Text, bytes and addresses can spell the same value, so they may be compared with each other. */
-export const isTextLike = (type: WireType): boolean => ['text', 'bytes', 'address'].includes(withoutOptional(type).kind)
+const isTextLike = (type: WireType): boolean => ['text', 'bytes', 'address'].includes(withoutOptional(type).kind)
 
 const badCondition = (path: string, message: string): ConfigIssue[] => [{ code: 'bad_condition', path, message }]
 
 export const ENTER_VALUE = 'Enter the value to compare with.'
 
 /** Reports that the value to compare with is neither entered nor wired. A field cannot show the empty text, so a fix offers it. */
-export function checkEntered({ operator, right }: Version3Config, inputs: InputTypes): ConfigIssue[] | undefined {
+export function checkEntered({ operator, right }: ConditionConfig, inputs: InputTypes): ConfigIssue[] | undefined {
   if (right !== null || inputs.right || !takesRight(operator)) return undefined
   const mayBeEmpty = !isOrder(operator) && inputs.left !== undefined && ['text', 'json'].includes(withoutOptional(inputs.left).kind)
   const fix = { title: 'Compare with the empty text', path: 'right', value: '' }
@@ -21,7 +21,9 @@ export function checkEntered({ operator, right }: Version3Config, inputs: InputT
 }
 
 /** Reports an operator that does not apply to the value, and another side that the value’s type cannot read. */
-export function checkCondition({ operator, right, ss58 }: ConditionConfig, inputs: InputTypes): ConfigIssue[] {
+export function checkCondition(config: ConditionConfig, inputs: InputTypes): ConfigIssue[] {
+  const { operator, ss58 } = config
+  const right = config.right ?? ''
   if (!inputs.left) return []
   const left = withoutOptional(inputs.left)
   const misfits = checkOperator(operator, left)
@@ -61,7 +63,7 @@ const needsTimeUnit = (port: 'left' | 'right'): ConfigIssue => ({
 })
 
 /** Warns if the units of both sides are known and differ, as USD and USDT do. */
-export function checkUnits(left: WireType, right: WireType): ConfigIssue[] {
+function checkUnits(left: WireType, right: WireType): ConfigIssue[] {
   const [a, b] = [unitOf(left), unitOf(right)]
   if (a === undefined || b === undefined || a === b) return []
   const message = `${a} is compared with ${b} without conversion. Add a Convert brick, unless you mean to compare the raw numbers.`

@@ -29,20 +29,7 @@ export const conditionConfig = z.object({
       widget: 'select',
       names: Object.fromEntries(Object.entries(OPERATORS).map(([operator, { words }]) => [operator, words])),
     }),
-  right: z.string().max(400).default('0').meta({
-    title: 'Compare to',
-    widget: 'text',
-    placeholder: '1000',
-    description:
-      'A value of the same type: a number, true or false, text, a date or a list. Ignored if the “Compared with” input is wired.',
-  }),
-  ss58: ss58Setting(),
-})
-
-export type ConditionConfig = z.output<typeof conditionConfig>
-
-/** From version 3 on, `null` says that the value has not been entered yet. The empty text cannot say so, because it is a value. */
-export const version3Config = conditionConfig.extend({
+  // Null says that the value has not been entered yet. The empty text cannot say so, because it is a value.
   right: z.string().max(400).nullable().default('0').meta({
     title: 'Compared with',
     widget: 'text',
@@ -50,6 +37,7 @@ export const version3Config = conditionConfig.extend({
     description:
       'Type a value of the same type, or connect the input “Compared with”. To act only when the value crosses it, choose “How often?” at the call or message.',
   }),
+  ss58: ss58Setting(),
 })
 
-export type Version3Config = z.output<typeof version3Config>
+export type ConditionConfig = z.output<typeof conditionConfig>

@@ -3,7 +3,7 @@ import { equalsText, isEqual, type Operand, operandOf, orderOf, readComparedText
 import { type ConditionConfig, OPERATORS } from './config'
 import { shortenSides } from './shorten-sides'
 
-export type ConditionRun = Pick<ExecuteContext<ConditionConfig, never>, 'config' | 'inputs' | 'inputTypes' | 'inputName'>
+type ConditionRun = Pick<ExecuteContext<ConditionConfig, never>, 'config' | 'inputs' | 'inputTypes' | 'inputName'>
 
 const ORDER_TESTS = {
   gt: (order: number) => order > 0,
@@ -29,9 +29,10 @@ export function decide({ config, inputs, inputTypes, inputName }: ConditionRun):
       remedy: 'Check why the brick before this one returned null, or remove the wire and type a value instead.',
     })
 
+  const text = config.right ?? ''
   const isTyped = inputs.right === undefined
-  const right = inputs.right === undefined ? readComparedText(left.type, config.right, ss58) : operandOf(inputs.right, inputTypes?.right)
-  const areEqual = () => (isTyped ? equalsText(left, config.right, ss58) : isEqual(left, right, ss58))
+  const right = inputs.right === undefined ? readComparedText(left.type, text, ss58) : operandOf(inputs.right, inputTypes?.right)
+  const areEqual = () => (isTyped ? equalsText(left, text, ss58) : isEqual(left, right, ss58))
   const holds =
     operator === 'eq' || operator === 'ne' ? areEqual() === (operator === 'eq') : ORDER_TESTS[operator](requireOrder(left, right))
 

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest'
 import { parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v1 from './v1'
 
 const checksummed = '0xAb5801a7D398351b8bE11C439e05C5B3259aeC9B'
 const address = checksummed.toLowerCase()
@@ -14,11 +13,9 @@ it.each<[Value, string]>([
   [mkr, 'MKR'],
   ['MKR'.padEnd(32, '\0'), 'MKR'],
   [[{ to: address }], `[{ "to": "${checksummed}" }]`],
-])('%j equals %s from version 2 on', async (left, right) => {
+])('%j equals %s', async (left, right) => {
   expect((await runBrick(brick, { config: { operator: 'eq', right }, inputs: { left } })).outputs).toEqual({ true: true })
   expect((await runBrick(brick, { config: { operator: 'ne', right }, inputs: { left } })).outputs).toEqual({ false: true })
-  expect((await runBrick(v1, { config: { operator: 'eq', right }, inputs: { left } })).outputs).toEqual({ false: true })
-  expect(v1.replaced.differs({ operator: 'eq' }, { right })).toBeDefined()
 })
 
 it('keeps ordinary text case-sensitive', async () => {

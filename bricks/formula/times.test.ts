@@ -2,15 +2,13 @@ import { expect, it } from 'vitest'
 import { parseType } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import formula from '.'
-import version1 from './v1'
-import version2 from './v2'
 
 const NOW = Date.UTC(2027, 0, 5, 12)
 const types = { now: 'time', unlock: 'decimal' }
 const wires = { now: parseType('time'), unlock: parseType('decimal') }
 const configOf = (expression: string) => formula.config.parse({ expression, inputs: types })
-const run = (expression: string, unlock: string, brick: typeof version2 | typeof formula = formula) =>
-  runBrick(brick, { config: configOf(expression), inputs: { now: NOW, unlock } })
+const run = (expression: string, unlock: string) =>
+  runBrick(formula, { config: configOf(expression), inputs: { now: NOW, unlock } })
 
 it('refuses to compare a time with a number, and offers Unix seconds', async () => {
   const fixed = 'now >= fromUnixSeconds(unlock)'
@@ -27,12 +25,4 @@ it('outputs a time as a time', async () => {
   const outputs = typeof formula.outputs === 'function' && formula.outputs({ config: configOf('now + seconds(3600)'), inputs: wires })
   expect(outputs).toEqual({ result: 'time' })
   expect((await run('now + seconds(3600)', '0')).outputs).toEqual({ result: 1_799_154_000_000 })
-})
-
-it.each([version1, version2])('version $version keeps its result, and warns with both values', async (brick) => {
-  const { outputs, reasons } = await run('now >= unlock', '1893456000', brick)
-  expect(outputs).toEqual({ result: true })
-  expect(reasons.join()).toContain('2030-01-01T00:00:00Z as Unix seconds, but 1970-01-22T21:57:36Z')
-  expect(brick.replaced.misreads(configOf('now + 3600'), { inputs: wires })).toContain('3600 counts as 3.6 seconds, not as 1 hour')
-  expect(brick.replaced.misreads(configOf('now / 1000 >= unlock'), { inputs: wires })).toBeUndefined()
 })

@@ -23,8 +23,6 @@ export interface FaultFacts {
   httpStatus?: number | undefined
   /** Why a call to a contract reverted. */
   revertReason?: string | undefined
-  /** The function that a formula calls, although it does not exist. */
-  unknownFunction?: string | undefined
   /** The code of the fault that this one reports under a more general code. */
   causeCode?: string | undefined
 }

@@ -115,8 +115,6 @@ export interface ScriptRequest {
   language: 'javascript' | 'typescript'
   /** The script’s argument. Numbers that a double cannot represent exactly arrive as strings. */
   inputs: Json
-  /** Whether objects in `inputs` arrive with sorted keys instead of in source order. */
-  sortKeys?: boolean
   /** The script’s budget, in units of metered work. */
   gas: number
   /** The time on the script’s clock, in Unix ms. */

@@ -29,6 +29,8 @@ export type Operation = (typeof OPERATIONS)[number]
 
 const belowHalf = (percent: string): boolean => !isDecimal(percent) || /^([0-9]|[1-4][0-9])(\.|$)/.test(percent)
 
+const countSetting = () => z.int().min(0).max(10_000).optional()
+
 /** Settings of the List brick. */
 export const listConfig = z.object({
   operation: z
@@ -40,7 +42,7 @@ export const listConfig = z.object({
     widget: 'select',
     description: 'How JSON items are read, and the type of “item” in a formula. A price counts as its amount.',
   }),
-  // This setting was added later. It has no default, so that existing bundles keep their ids.
+  // A default would change the ids of bundles that leave this setting out.
   nulls: z
     .enum(['refuse', 'leave-out'])
     .optional()
@@ -108,31 +110,6 @@ export const listConfig = z.object({
     description: 'The unit of numbers read from JSON, and of the results of map.',
     advanced: true,
   }),
-})
-
-/** Whether null items are dropped, by the setting or by the filter `item != null`. */
-export const leavesNullsOut = ({ nulls, ...config }: ListConfig): boolean => nulls === 'leave-out' || filtersNulls(config)
-
-/** Whether the operation is the filter `item != null`, which is applied without evaluating a formula. */
-export const filtersNulls = ({ operation, formula }: Pick<ListConfig, 'operation' | 'formula'>): boolean =>
-  operation === 'filter' && /^\s*item\s*!=\s*null\s*$/.test(formula)
-
-/** Settings of the List brick, with defaults applied. */
-export type ListConfig = z.output<typeof listConfig>
-
-/** Whether the operation evaluates the formula for each item. */
-export const usesFormula = (config: ListConfig): boolean => ['map', 'filter', 'sort'].includes(config.operation) && !filtersNulls(config)
-
-/** Whether the operation takes a second list of weights. */
-export const isWeighted = (operation: Operation): boolean => operation === 'weighted-mean' || operation === 'weighted-median'
-
-/** Whether the result of the operation is a list. */
-export const givesList = (operation: Operation): boolean => ['map', 'filter', 'sort', 'slice', 'unique'].includes(operation)
-
-const countSetting = () => z.int().min(0).max(10_000).optional()
-
-/** Settings from version 2 on, which add requirements for the list. */
-export const guardedListConfig = listConfig.extend({
   minItems: countSetting().meta({ title: 'Minimum items', widget: 'number', description: 'A shorter list fails.', advanced: true }),
   maxItems: countSetting().meta({ title: 'Maximum items', widget: 'number', description: 'A longer list fails.', advanced: true }),
   minValue: signedDecimalSetting()
@@ -160,10 +137,26 @@ export const guardedListConfig = listConfig.extend({
   ss58: ss58Setting(),
 })
 
-/** Settings from version 2 on, with defaults applied. */
-export type GuardedListConfig = z.output<typeof guardedListConfig>
+/** Whether null items are dropped, by the setting or by the filter `item != null`. */
+export const leavesNullsOut = ({ nulls, ...config }: ListConfig): boolean => nulls === 'leave-out' || filtersNulls(config)
 
-/** The settings that apply to only some operations, in every version. */
+/** Whether the operation is the filter `item != null`, which is applied without evaluating a formula. */
+export const filtersNulls = ({ operation, formula }: Pick<ListConfig, 'operation' | 'formula'>): boolean =>
+  operation === 'filter' && /^\s*item\s*!=\s*null\s*$/.test(formula)
+
+/** Settings of the List brick, with defaults applied. */
+export type ListConfig = z.output<typeof listConfig>
+
+/** Whether the operation evaluates the formula for each item. */
+export const usesFormula = (config: ListConfig): boolean => ['map', 'filter', 'sort'].includes(config.operation) && !filtersNulls(config)
+
+/** Whether the operation takes a second list of weights. */
+export const isWeighted = (operation: Operation): boolean => operation === 'weighted-mean' || operation === 'weighted-median'
+
+/** Whether the result of the operation is a list. */
+export const givesList = (operation: Operation): boolean => ['map', 'filter', 'sort', 'slice', 'unique'].includes(operation)
+
+/** The settings that apply to only some operations. */
 export const OPERATION_SETTINGS = {
   formula: { operation: ['map', 'filter', 'sort'] },
   order: { operation: ['sort'] },

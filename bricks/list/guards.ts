@@ -1,10 +1,10 @@
 import { compareDecimals, Fault, readDecimal, writeDecimal } from '../kit'
 import { findFillValues } from '../kit/numbers/fill-values'
-import type { GuardedListConfig } from './config'
+import type { ListConfig } from './config'
 import { type Item, numbersOf } from './read-items'
 
 /** Refuses a list with fewer or more items than the settings require. @throws {Fault} `too_few_items`, `list_too_long`. */
-export function checkCount({ minItems, maxItems }: GuardedListConfig, count: number): void {
+export function checkCount({ minItems, maxItems }: ListConfig, count: number): void {
   const has = `The list has ${count} item${count === 1 ? '' : 's'}`
   if (minItems !== undefined && count < minItems)
     throw new Fault('too_few_items', `${has}, and must have at least ${minItems}.`, {
@@ -17,7 +17,7 @@ export function checkCount({ minItems, maxItems }: GuardedListConfig, count: num
 }
 
 /** Refuses the first item outside the allowed range. @throws {Fault} `item_out_of_range`. */
-export function checkRange({ minValue, maxValue }: GuardedListConfig, items: readonly Item[]): void {
+export function checkRange({ minValue, maxValue }: ListConfig, items: readonly Item[]): void {
   const limits = [
     { limit: minValue, sign: -1, violation: 'below the minimum' },
     { limit: maxValue, sign: 1, violation: 'above the maximum' },
@@ -35,7 +35,7 @@ export function checkRange({ minValue, maxValue }: GuardedListConfig, items: rea
 }
 
 /** Returns the items that are fill values, except those that the brick's formula deals with. */
-export function fillItems({ operation, items: type, fillValues, formula }: GuardedListConfig, items: readonly Item[]): Set<Item> {
+export function fillItems({ operation, items: type, fillValues, formula }: ListConfig, items: readonly Item[]): Set<Item> {
   if (fillValues === 'keep' || type !== 'decimal') return new Set()
   const fills = findFillValues(numbersOf(items).map(writeDecimal))
   if (fillValues === 'refuse' && (operation === 'map' || operation === 'filter'))
@@ -58,7 +58,7 @@ export const fillValueFault = (items: readonly Item[], fill: Item): Fault =>
   )
 
 /** The fault for an empty list, with the setting that allows one where 0 or an empty result is the natural answer. */
-export function emptyListFault({ operation }: GuardedListConfig): Fault {
+export function emptyListFault({ operation }: ListConfig): Fault {
   if (operation === 'filter')
     return new Fault('too_few_items', 'The list is empty before the filter, so later bricks would take “no data” for “no match”.', {
       remedy: 'Check the source. If an empty list is normal, set “Minimum items” to 0.',

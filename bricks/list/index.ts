@@ -1,13 +1,10 @@
 import { type BrickRow, type ConfigIssue, defineBrick, type InputPort, type ItemUse } from '../kit'
-import { readTypedText } from '../kit/typed-text'
 import { ANY_LIST } from '../kit/types/list-types'
-import { givesList, guardedListConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
-import type { Reading } from './reading'
-import { computeGuarded } from './run'
+import { givesList, listConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
+import { runList } from './run'
 import { checkEmptyValue, refuseItemsInSeconds } from './times'
 import { checkAccounts, checkGuards, checkList, resultType } from './types'
-import { firstVersion } from './v1'
-import { secondVersion } from './v2'
+import { migrate } from './migrate'
 
 const DESCRIPTIONS: Readonly<Record<Operation, (config: ListConfig) => string>> = {
   map: ({ formula }) => `map each item to ${formula}`,
@@ -32,11 +29,9 @@ const DESCRIPTIONS: Readonly<Record<Operation, (config: ListConfig) => string>> 
 
 const NUMBERS = { items: ['decimal'] }
 
-const READING: Reading = { hasTimes: true, readText: readTypedText }
-
 const keepsItems = ({ operation }: ListConfig): boolean => ['filter', 'sort', 'slice', 'unique'].includes(operation)
 
-const list = defineBrick({
+export default defineBrick({
   id: 'list',
   version: 3,
   kind: 'transform',
@@ -61,7 +56,7 @@ const list = defineBrick({
   ],
   icon: 'list',
   needs: [],
-  config: guardedListConfig,
+  config: listConfig,
   settingConditions: {
     ...OPERATION_SETTINGS,
     minValue: NUMBERS,
@@ -74,13 +69,13 @@ const list = defineBrick({
     value: { title: 'List', accepts: ANY_LIST },
     ...(isWeighted(operation) ? { weights: { title: 'Weights', accepts: ['list<decimal>', 'json'] } } : {}),
   }),
-  outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value, READING) }),
+  outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
   check({ config, inputs }) {
-    const typed = checkEmptyValue(config, inputs.value, READING)
+    const typed = checkEmptyValue(config, inputs.value)
     // The reader’s reason for refusing “Value if empty” is more precise than the guards’.
     const isRefused = ({ path }: ConfigIssue) => typed.some((issue) => issue.path === path)
-    const guards = checkGuards(config, inputs.value, READING).filter((issue) => !isRefused(issue))
-    return [...checkList(config, inputs.value, READING), ...typed, ...guards, ...checkAccounts(config)]
+    const guards = checkGuards(config, inputs.value).filter((issue) => !isRefused(issue))
+    return [...checkList(config, inputs.value), ...typed, ...guards, ...checkAccounts(config)]
   },
   data: {
     listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
@@ -120,6 +115,7 @@ const list = defineBrick({
       remedy: 'Select the items and the weights from the same objects in the response.',
     },
   },
+  migrate,
   summaryPhrase: (config) => DESCRIPTIONS[config.operation](config),
   editor: {
     subtitle: (config) => DESCRIPTIONS[config.operation](config),
@@ -127,13 +123,9 @@ const list = defineBrick({
   },
   execute({ config, inputs, inputTypes, explain }) {
     refuseItemsInSeconds(config, inputs.value, inputTypes?.value)
-    return { value: computeGuarded(config, inputs, explain, READING) }
+    return { value: runList(config, inputs, explain) }
   },
 })
-
-const version2 = secondVersion(list)
-
-export default { ...list, earlier: [firstVersion(version2), version2] }
 
 function itemUse({ operation, formula }: ListConfig): ItemUse | undefined {
   if (operation === 'sum') return 'sums'

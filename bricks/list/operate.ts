@@ -1,21 +1,21 @@
 import { compareDecimals, Fault, isPrice, readDecimal, serializeValue, type Value, writeDecimal } from '../kit'
 import { filtersNulls, type ListConfig } from './config'
 import { type Item, numbersOf } from './read-items'
-import { compileItemFormula, type Reading } from './reading'
+import { compileItemFormula } from './typed-settings'
 import { mean, median, standardDeviation, sum, trimmedMean, weightedMean, weightedMedian } from './statistics'
 
 /** Applies the configured operation to a list’s items. @throws {Fault} `too_few_items`, `bad_weights`, and those of the formula. */
-export function operate(config: ListConfig, items: readonly Item[], weights: readonly Item[], reading: Reading): Value {
+export function operate(config: ListConfig, items: readonly Item[], weights: readonly Item[]): Value {
   switch (config.operation) {
     case 'map':
-      return items.map(createItemEvaluator(config, items.length, reading))
+      return items.map(createItemEvaluator(config, items.length))
     case 'filter': {
       if (filtersNulls(config)) return valuesOf(items)
-      const predicate = createItemEvaluator(config, items.length, reading)
+      const predicate = createItemEvaluator(config, items.length)
       return valuesOf(items.filter((item, at) => predicate(item, at) === true))
     }
     case 'sort':
-      return valuesOf(sorted(config, items, reading))
+      return valuesOf(sorted(config, items))
     case 'slice':
       return valuesOf(slice(config, items))
     case 'unique':
@@ -68,8 +68,8 @@ function requireItemValue(item: Item | undefined): Value {
 }
 
 /** Returns a function that evaluates the formula for an item and its index. */
-function createItemEvaluator(config: ListConfig, count: number, reading: Reading): (item: Item, at: number) => Value {
-  const compiled = compileItemFormula(config, reading)
+function createItemEvaluator(config: ListConfig, count: number): (item: Item, at: number) => Value {
+  const compiled = compileItemFormula(config)
   compiled.refuseItems(count)
   return ({ value, inFormula }, at) => compiled.evaluate({ item: inFormula ?? value, index: String(at) })
 }
@@ -117,10 +117,10 @@ function mostFrequent(items: readonly Item[]): Item | undefined {
 }
 
 /** Sorts items by their formula’s results. The sort is stable. */
-function sorted(config: ListConfig, items: readonly Item[], reading: Reading): Item[] {
+function sorted(config: ListConfig, items: readonly Item[]): Item[] {
   const sign = config.order === 'asc' ? 1 : -1
-  const numeric = ['decimal', 'time'].includes(compileItemFormula(config, reading).result)
-  const key = createItemEvaluator(config, items.length, reading)
+  const numeric = ['decimal', 'time'].includes(compileItemFormula(config).result)
+  const key = createItemEvaluator(config, items.length)
   const keyed = items.map((item, at) => ({ item, key: key(item, at) }))
   const order = (a: Value, b: Value): number => {
     if (numeric) return compareDecimals(readDecimal(String(a)), readDecimal(String(b)))

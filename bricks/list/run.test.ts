@@ -55,10 +55,3 @@ it('treats the spellings of an address or a symbol as equal', async () => {
   expect(await run(items, { operation: 'unique', items: 'text' })).toEqual([items[0], 'MKR', 'mkr'])
   expect(await run(items, { operation: 'filter', items: 'text', formula: `item in ["${address}", "MKR"]` })).toEqual(items.slice(0, 4))
 })
-
-it.each(list.earlier.slice(0, 1))('keeps the results of version $version, with a warning', async (brick) => {
-  const config = { operation: 'sum' }
-  expect((await runBrick(brick, { config, inputs: { value: [] } })).outputs.value).toBe('0')
-  expect((await runBrick(brick, { config, inputs: { value: rain(-999) } })).outputs.value).toBe('-883')
-  expect(brick.replaced?.differs(brick.config.parse(config), config)).toContain('empty list')
-})

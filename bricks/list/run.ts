@@ -3,28 +3,28 @@ import { replaceSs58 } from '../kit/chains/accounts'
 import { withoutSs58 } from '../kit/chains/ss58-setting'
 import { describeRoundedToZero, MAX_DECIMALS } from '../kit/numbers/amounts'
 import { comparisonKey, comparisonValue } from '../kit/types/same-value'
-import { type GuardedListConfig, givesList, isWeighted, type ListConfig, type Operation } from './config'
+import { givesList, isWeighted, type ListConfig, type Operation } from './config'
 import { checkCount, checkRange, emptyListFault, fillItems, fillValueFault } from './guards'
 import { operate } from './operate'
 import { type Item, readList } from './read-items'
-import { type Reading, readEmptyValue } from './reading'
+import { readEmptyValue } from './typed-settings'
 
 type Explain = (reason: string) => void
 type ReadList = ReturnType<typeof readList>
 
 /** Reads the list at the brick's inputs, with its weights if the operation has any. */
-export const readInputs = (config: ListConfig, inputs: PortValues): ReadList =>
+const readInputs = (config: ListConfig, inputs: PortValues): ReadList =>
   readList(config, inputs.value, isWeighted(config.operation) ? (inputs.weights ?? null) : undefined)
 
 /** Applies the operation and explains the result. */
-export function compute(config: ListConfig, { items, weights, left }: ReadList, explain: Explain, reading: Reading): Value {
-  const value = operate(config, items, weights, reading)
+function compute(config: ListConfig, { items, weights, left }: ReadList, explain: Explain): Value {
+  const value = operate(config, items, weights)
   explain(
     `${config.operation} of ${items.length} item${items.length === 1 ? '' : 's'}${left === 0 ? '' : `; ${left} null${left === 1 ? '' : 's'} skipped`}`,
   )
   // Computing again with all digits shows whether a 0 is only the result of rounding.
   const roundedToZeroNote =
-    value === '0' ? describeRoundedToZero(String(operate({ ...config, digits: MAX_DECIMALS }, items, weights, reading)), value) : undefined
+    value === '0' ? describeRoundedToZero(String(operate({ ...config, digits: MAX_DECIMALS }, items, weights)), value) : undefined
   if (roundedToZeroNote !== undefined) explain(roundedToZeroNote)
   return value
 }
@@ -34,8 +34,8 @@ const IGNORES_FILLS: ReadonlySet<Operation> = new Set(['count', 'sort', 'slice',
 /** These operations choose items, so a fill value matters only if it is chosen. */
 const SELECTING_OPERATIONS: ReadonlySet<Operation> = new Set(['filter', 'first', 'last', 'min', 'max', 'mode'])
 
-/** Like {@link compute}, but refuses empty lists, fill values and items outside the required count and range. */
-export function computeGuarded(config: GuardedListConfig, inputs: PortValues, explain: Explain, reading: Reading): Value {
+/** Applies the operation, and refuses empty lists, fill values and items outside the required count and range. */
+export function runList(config: ListConfig, inputs: PortValues, explain: Explain): Value {
   const { operation, emptyValue, minItems } = config
   const { value: given, weights: givenWeights } = inputs
   // Lengths are compared before nulls are left out, which could make them equal by accident.
@@ -49,13 +49,13 @@ export function computeGuarded(config: GuardedListConfig, inputs: PortValues, ex
   checkCount(config, list.items.length)
   if (list.items.length === 0 && !givesList(operation) && emptyValue) {
     explain('the list is empty, so “Value if empty” is used')
-    return readEmptyValue(config, reading)
+    return readEmptyValue(config)
   }
   const needsItems = operation === 'filter' ? read.left === 0 && fills.size === 0 : !givesList(operation) && operation !== 'count'
   if (list.items.length === 0 && needsItems && !(minItems === 0 && (operation === 'filter' || operation === 'sum')))
     throw emptyListFault(config)
   checkRange(config, list.items)
-  const value = compute(config, { ...list, items: withIdentities(config, list.items) }, explain, reading)
+  const value = compute(config, { ...list, items: withIdentities(config, list.items) }, explain)
   if (config.fillValues === 'refuse' && !IGNORES_FILLS.has(operation)) {
     const chosen = new Set(Array.isArray(value) ? value : [value])
     const fill = [...fills].find((item) => !SELECTING_OPERATIONS.has(operation) || chosen.has(item.value))
@@ -71,7 +71,7 @@ function dropFillValues(fills: ReadonlySet<Item>, { items, weights, left }: Read
 }
 
 /** Makes different spellings of one address or symbol compare equal, both between items and with the text literals of the formula. */
-function withIdentities({ formula, ss58 }: GuardedListConfig, items: readonly Item[]): Item[] {
+function withIdentities({ formula, ss58 }: ListConfig, items: readonly Item[]): Item[] {
   const literals = [...formula.matchAll(/"([^"\\]*)"|'([^'\\]*)'/g)].map(([, double, single]) => double ?? single ?? '')
   const spellings = new Map(literals.map((literal) => [comparisonKey(ss58 ? replaceSs58(literal) : literal), literal]))
   return items.map((item) => {

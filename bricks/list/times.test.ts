@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { type Brick, parseType, type Value } from '../kit'
+import { parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import list from '.'
 
 const SECONDS = 1_893_456_000
 const MS = SECONDS * 1000
-const run = (config: Record<string, unknown>, value: Value, brick: Brick = list) => runBrick(brick, { config, inputs: { value } })
+const run = (config: Record<string, unknown>, value: Value) => runBrick(list, { config, inputs: { value } })
 const resultOf = async (config: Record<string, unknown>, value: Value) => (await run(config, value)).outputs.value
 const check = (config: Record<string, unknown>, type = 'list<time>') =>
   list.check?.({ config: list.config.parse(config), inputs: { value: parseType(type) } })
@@ -35,15 +35,4 @@ it('offers Unix seconds for a number in the formula or in “Value if empty”',
 it('reads “Value if empty” in the usual notations', async () => {
   expect(await resultOf({ operation: 'sum', emptyValue: '0x2105' }, [])).toBe('8453')
   expect(await resultOf({ operation: 'max', items: 'time', emptyValue: '2030-01-01' }, [])).toBe(MS)
-})
-
-it.each(list.earlier)('version $version keeps its result, and warns with both values', async (brick) => {
-  const { outputs, reasons } = await run({ operation: 'max', items: 'time' }, [SECONDS], brick)
-  expect(outputs.value).toBe(SECONDS)
-  expect(reasons.join()).toContain('1970-01-22T21:57:36Z as milliseconds')
-  const misreads = (formula: string) => brick.replaced?.misreads?.(brick.config.parse({ operation: 'filter', items: 'time', formula }), {})
-  expect(misreads(`item > ${SECONDS}`)).toContain('2030-01-01T00:00:00Z as Unix seconds')
-  expect(misreads(`item > ${MS}`)).toBeUndefined()
-  expect(brick.replaced?.upgrade?.({ operation: 'map', items: 'time' })).toMatchObject({ formula: 'unixMs(item)' })
-  expect(brick.replaced?.upgrade?.({ operation: 'sort', items: 'time' })).toEqual({ operation: 'sort', items: 'time' })
 })

@@ -2,14 +2,14 @@ import { type ConfigIssue, Fault, parseType, type Value, type WireType, withoutO
 import { describeSecondsIn } from '../kit/time/seconds-in-value'
 import { couldBeSeconds, describeBothUnits } from '../kit/time/unix-seconds'
 import { checkTypedText } from '../kit/typed-text'
-import { type GuardedListConfig, givesList, type ListConfig } from './config'
-import { emptyValueType, type Reading } from './reading'
+import { givesList, type ListConfig } from './config'
+import { emptyValueType } from './typed-settings'
 import { resultType } from './types'
 
 const TIMES = parseType('list<time>')
 
 /** Says so if JSON items that are read as times could be Unix seconds. The items of a wired list of times have their unit already. */
-export function describeItemsInSeconds(
+function describeItemsInSeconds(
   { items, operation }: ListConfig,
   list: Value | undefined,
   wire: WireType | undefined,
@@ -29,17 +29,17 @@ export function refuseItemsInSeconds(config: ListConfig, list: Value | undefined
 }
 
 /** Says so if “Value if empty” stands for a time and could be seconds. That includes JSON, which is how items of any type are written. */
-export function describeEmptyValueInSeconds(config: GuardedListConfig, list: WireType | undefined, reading: Reading): string | undefined {
-  const isTime = parseType(resultType(config, list, reading)).kind === 'time'
+function describeEmptyValueInSeconds(config: ListConfig, list: WireType | undefined): string | undefined {
+  const isTime = parseType(resultType(config, list)).kind === 'time'
   const number = Number(config.emptyValue)
   return isTime && couldBeSeconds(number) ? `“Value if empty” ${describeBothUnits(number)}.` : undefined
 }
 
 /** Checks the notation of “Value if empty”. */
-export function checkEmptyValue(config: GuardedListConfig, list: WireType | undefined, reading: Reading): ConfigIssue[] {
+export function checkEmptyValue(config: ListConfig, list: WireType | undefined): ConfigIssue[] {
   const { operation, items, emptyValue } = config
   if (!emptyValue || givesList(operation)) return []
-  const seconds = items === 'any' ? describeEmptyValueInSeconds(config, list, reading) : undefined
+  const seconds = items === 'any' ? describeEmptyValueInSeconds(config, list) : undefined
   if (seconds === undefined) return checkTypedText('emptyValue', emptyValueType(config), emptyValue)
   const fix = { title: 'Read it as Unix seconds', path: 'emptyValue', value: String(Number(emptyValue) * 1000) }
   return [{ code: 'time_unit', path: 'emptyValue', message: `${seconds} Write milliseconds.`, fix }]

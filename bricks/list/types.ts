@@ -2,18 +2,18 @@ import { type ConfigIssue, compareDecimals, formatType, parseType, readDecimal, 
 import { replaceSs58 } from '../kit/chains/accounts'
 import { ACCEPT_SS58 } from '../kit/chains/ss58-setting'
 import { checkTimeUnits, formulaIssue } from '../kit/formula'
-import { type GuardedListConfig, givesList, type ListConfig, leavesNullsOut, type Operation, usesFormula } from './config'
-import { compileItemFormula, formulaInputs, type Reading, readEmptyValue } from './reading'
+import { givesList, type ListConfig, leavesNullsOut, type Operation, usesFormula } from './config'
+import { compileItemFormula, formulaInputs, readEmptyValue } from './typed-settings'
 
 const SINGLE_ITEM_OPERATIONS: ReadonlySet<Operation> = new Set(['first', 'last', 'min', 'max', 'mode'])
 const ANY_TYPE_OPERATIONS: ReadonlySet<Operation> = new Set(['slice', 'first', 'last', 'unique', 'count', 'mode'])
 const FORMULA_OPERATIONS: ReadonlySet<Operation> = new Set(['map', 'filter', 'sort'])
 
 /** Returns the brick’s output type, given the type of its input list. */
-export function resultType(config: ListConfig, list: WireType | undefined, reading: Reading): string {
+export function resultType(config: ListConfig, list: WireType | undefined): string {
   const { operation } = config
   const item = itemType(config, list)
-  if (operation === 'map') return `list<${mappedType(config, reading)}>`
+  if (operation === 'map') return `list<${mappedType(config)}>`
   if (givesList(operation)) return `list<${formatType(item)}>`
   if (SINGLE_ITEM_OPERATIONS.has(operation)) return formatType(item)
   return operation === 'count' ? 'decimal' : numberType(item)
@@ -34,9 +34,9 @@ function numberType(item: WireType): string {
   return withUnit(item.kind === 'decimal' ? item.unit : item.kind === 'price' ? item.quote : undefined)
 }
 
-function mappedType(config: ListConfig, reading: Reading): string {
+function mappedType(config: ListConfig): string {
   try {
-    const { result } = compileItemFormula(config, reading)
+    const { result } = compileItemFormula(config)
     return result === 'decimal' ? withUnit(config.unit) : result
   } catch {
     // `check` reports the error.
@@ -49,7 +49,7 @@ const unwrapIfNullsDropped = (config: ListConfig, item: WireType): WireType =>
   item.kind === 'optional' && leavesNullsOut(config) ? item.of : item
 
 /** Reports settings that conflict with the list’s type or with each other. */
-export function checkList(config: ListConfig, list: WireType | undefined, reading: Reading): ConfigIssue[] {
+export function checkList(config: ListConfig, list: WireType | undefined): ConfigIssue[] {
   const { operation, items } = config
   const expectedSetting = list?.kind === 'list' ? settingFor(unwrapIfNullsDropped(config, list.of)) : undefined
   if (expectedSetting && items !== 'any' && items !== expectedSetting)
@@ -69,30 +69,30 @@ export function checkList(config: ListConfig, list: WireType | undefined, readin
     !(acceptsTime && items === 'time')
   )
     return [{ code: 'bad_list', message: `“${operation}” needs numbers, but the items are ${items}.`, path: 'operation' }]
-  return usesFormula(config) ? checkFormula(config, reading) : []
+  return usesFormula(config) ? checkFormula(config) : []
 }
 
 /** Reports limits that contradict each other, and a “Value if empty” that is not of the result's type. */
-export function checkGuards(config: GuardedListConfig, list: WireType | undefined, reading: Reading): ConfigIssue[] {
+export function checkGuards(config: ListConfig, list: WireType | undefined): ConfigIssue[] {
   const { minItems = 0, maxItems = minItems, minValue, maxValue, emptyValue, operation } = config
   if (minItems > maxItems) return [{ code: 'bad_list', message: '“Minimum items” is above “Maximum items”.', path: 'minItems' }]
   if (minValue !== undefined && maxValue !== undefined && compareDecimals(readDecimal(minValue), readDecimal(maxValue)) > 0)
     return [{ code: 'bad_list', message: '“Minimum value” is above “Maximum value”.', path: 'minValue' }]
-  const type = resultType(config, list, reading)
-  if (!emptyValue || givesList(operation) || emptyValueFits(config, type, reading)) return []
+  const type = resultType(config, list)
+  if (!emptyValue || givesList(operation) || emptyValueFits(config, type)) return []
   return [{ code: 'bad_list', message: `“Value if empty” is not of type ${type}.`, path: 'emptyValue' }]
 }
 
 /** Warns about an SS58 address in the formula, which equals only that spelling of its account until the setting `ss58` is chosen. */
-export function checkAccounts({ operation, items, formula, ss58 }: GuardedListConfig): ConfigIssue[] {
+export function checkAccounts({ operation, items, formula, ss58 }: ListConfig): ConfigIssue[] {
   if (ss58 !== undefined || items !== 'text' || !FORMULA_OPERATIONS.has(operation) || replaceSs58(formula) === formula) return []
   const message = 'This SS58 address is compared as text, so it does not equal its account as hex or under another prefix.'
   return [{ code: 'bad_value', severity: 'warning', path: 'formula', message, fix: ACCEPT_SS58 }]
 }
 
-function emptyValueFits(config: GuardedListConfig, type: string, reading: Reading): boolean {
+function emptyValueFits(config: ListConfig, type: string): boolean {
   try {
-    return refuseValue(parseType(type), readEmptyValue(config, reading)) === undefined
+    return refuseValue(parseType(type), readEmptyValue(config)) === undefined
   } catch {
     return false
   }
@@ -115,19 +115,19 @@ function settingFor(item: WireType): ListConfig['items'] | undefined {
   }
 }
 
-function checkFormula(config: ListConfig, reading: Reading): ConfigIssue[] {
+function checkFormula(config: ListConfig): ConfigIssue[] {
   const { operation, formula, items } = config
   if (items === 'any')
     return [{ code: 'bad_list', message: 'A formula needs items of type decimal, text, time or bool. Set “Item type”.', path: 'items' }]
   try {
-    const { result } = compileItemFormula(config, reading)
+    const { result } = compileItemFormula(config)
     if (operation === 'filter' && result !== 'bool')
       return [
         { code: 'bad_list', message: `A filter’s formula must return true or false, but this one returns ${result}.`, path: 'formula' },
       ]
     if (operation === 'sort' && result.startsWith('list<'))
       return [{ code: 'bad_list', message: 'The formula returns a list, which cannot be used as a sort key.', path: 'formula' }]
-    return reading.hasTimes ? checkTimeUnits('formula', formula, formulaInputs(items)) : []
+    return checkTimeUnits('formula', formula, formulaInputs(items))
   } catch (error) {
     return [formulaIssue(error, formula, 'formula')]
   }

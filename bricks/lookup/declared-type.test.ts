@@ -2,12 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v2 from './v2'
 
 const ADDRESS = '0xab5801a7d398351b8be11c439e05c5b3259aec9b'
 const check = (type: string, config: object) => brick.check?.({ config: brick.config.parse(config), inputs: { value: parseType(type) } })
-const misreads = (type: string, config: object) =>
-  v2.replaced?.misreads?.(v2.config.parse(config), { expectsReaderChecks: false, inputs: { value: parseType(type) } })
 
 describe('a key', () => {
   it.each<[string, Value, string, boolean]>([
@@ -59,31 +56,4 @@ describe('a value', () => {
   it('keeps its digits as text', async () => {
     expect((await wired('text', 1e21)).outputs.value).toBe('1000000000000000000000')
   })
-})
-
-it('says what version 2 misreads, and nothing about a table that is right', () => {
-  expect(misreads('decimal', { table: { '0.50': 'a' } })).toMatch(/“0\.50”.* 0\.5\./)
-  expect(misreads('text', { as: 'time', table: { k: '1893456000' } })).toMatch(/2030-01-01.*1970-01-22/)
-  expect(misreads('decimal', { table: { '0.50': 'a', '0.5': 'a', other: 'b' } })).toBeUndefined()
-  expect(misreads('text', { as: 'time', table: { '0.50': '1893456000000' }, otherwise: '5' })).toBeUndefined()
-})
-
-it.each<[string, Value, RegExp | undefined]>([
-  ['time', 1_893_456_000, /2030-01-01.*1970-01-22/],
-  ['text', 1.5e21, /“1500000000000000000000”.*“1\.5e\+21”/],
-  ['time', 1_893_456_000_000, undefined],
-  ['decimal', 1.5e21, undefined],
-])('version 2 warns in a run if it misreads the wired %s %j', async (as, entry, words) => {
-  const { reasons } = await runBrick(v2, { config: { as }, inputs: { value: 'k', table: { k: entry } } })
-  expect(reasons.find((reason) => reason.startsWith('Warning'))).toEqual(words && expect.stringMatching(words))
-})
-
-it('upgrades the seconds in the keys, the values and the default of version 2 to dates', () => {
-  const [seconds, date] = ['1893456000', '2030-01-01T00:00:00Z']
-  const settings = { as: 'time', table: { [seconds]: seconds }, missing: 'default', otherwise: seconds }
-  const upgraded = (type: string, given = settings) =>
-    v2.replaced?.upgrade?.(given, { expectsReaderChecks: false, inputs: { value: parseType(type) } })
-  expect(upgraded('time')).toEqual({ ...settings, table: { [date]: date }, otherwise: date })
-  expect(upgraded('decimal', { ...settings, as: 'decimal' })).toEqual({ ...settings, as: 'decimal' })
-  expect(v2.replaced?.upgrade?.(settings)).toEqual(settings)
 })

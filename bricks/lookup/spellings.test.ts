@@ -2,7 +2,6 @@ import { stringToHex } from 'viem'
 import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v1 from './v1'
 
 const checksummed = '0xAb5801a7D398351b8bE11C439e05C5B3259aeC9B'
 const address = checksummed.toLowerCase()
@@ -11,11 +10,10 @@ const mkr = stringToHex('MKR', { size: 32 })
 it.each([
   [checksummed, address],
   ['MKR', mkr],
-])('finds the key %s by %s from version 2 on', async (key, value) => {
+])('finds the key %s by %s', async (key, value) => {
   const table = { [key]: 'hit' }
   expect((await runBrick(brick, { config: { table }, inputs: { value } })).outputs.value).toBe('hit')
   expect((await runBrick(brick, { inputs: { value, table } })).outputs.value).toBe('hit')
-  await expect(runBrick(v1, { config: { table }, inputs: { value } })).rejects.toMatchObject({ code: 'not_found' })
 })
 
 it('reports two spellings of one key, and does not guess between them', async () => {

@@ -2,7 +2,7 @@ import { canonicalDecimal, Fault } from '../kit'
 import type { ParseNumberConfig } from './config'
 
 /** The characters that each thousands separator matches, including typographic spaces. */
-export const SEPARATORS: Readonly<Record<ParseNumberConfig['thousands'], string>> = {
+const SEPARATORS: Readonly<Record<ParseNumberConfig['thousands'], string>> = {
   none: '',
   comma: ',',
   point: '.',

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { outputTypes, parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import regexExtract from '.'
-import v1 from './v1'
 
 const run = async (config: Record<string, unknown>, value?: Value) =>
   (await runBrick(regexExtract, { config, inputs: value === undefined ? {} : { value } })).outputs.value
@@ -89,14 +88,6 @@ describe('without a pattern', () => {
   it('there is no group', () => {
     expect(problems({ group: '1' })).toMatchObject([{ code: 'bad_pattern', path: 'group', fix: { value: '0' } }])
   })
-})
-
-it('version 1 goes on with the pattern it starts with, and says what that misreads', async () => {
-  const { replaced } = v1
-  expect((await runBrick(v1, { inputs: { value: '3,482.24' } })).outputs.value).toBe('3')
-  expect(replaced.differs(v1.config.parse({}))).toContain('3,482.24')
-  expect(replaced.differs(v1.config.parse({ pattern: 'a' }))).toBeUndefined()
-  expect(replaced.upgrade({ pattern: v1.config.parse({}).pattern, take: 'all' })).toEqual({ take: 'all' })
 })
 
 describe('all matches', () => {

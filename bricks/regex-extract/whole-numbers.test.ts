@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import regexExtract from '.'
-import v2 from './v2'
 
 const run = (pattern: string, value: string, config = {}) =>
   runBrick(regexExtract, { config: { pattern, group: '1', ...config }, inputs: { value } })
@@ -40,12 +39,10 @@ it.each([
   expect((await run(pattern, text)).outputs.value).toBe(expected)
 })
 
-it('takes a part on request, as version 2 does, and names the CSV brick', async () => {
+it('takes a part on request, and names the CSV brick', async () => {
   const allowed = await run(GOLD, prices, { partial: 'allow' })
   expect(allowed).toMatchObject({ outputs: { value: '3' }, reasons: expect.arrayContaining([expect.stringContaining('CSV brick')]) })
-  const old = await runBrick(v2, { config: { pattern: GOLD, group: '1' }, inputs: { value: prices } })
-  expect(old).toMatchObject({ outputs: { value: '3' }, reasons: ['3 is only part of 3,961.50'] })
-  expect(v2.replaced.differs({ pattern: GOLD })).toContain('3,961.50')
+  expect(allowed.reasons).toContain('3 is only part of 3,961.50')
 })
 
 it.each([

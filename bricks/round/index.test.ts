@@ -3,18 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { canonicalDecimal, outputTypes, parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import round from '.'
-import v1 from './v1'
 
 const run = async (config: Record<string, unknown>, value?: Value) =>
   (await runBrick(round, { config, inputs: value === undefined ? {} : { value } })).outputs.value
 const gives = (config: Record<string, unknown>, value: string) =>
   outputTypes(round, round.config.parse(config), { value: parseType(value) }).value
 
-it('changes nothing until its digits are set; version 1 kept two', async () => {
+it('changes nothing until its digits are set', async () => {
   expect(await run({}, '0.000012')).toBe('0.000012')
-  expect((await runBrick(v1, { inputs: { value: '0.000012' } })).outputs.value).toBe('0')
-  expect(v1.replaced.differs({ to: 'digits' }, {})).toContain('0.000012')
-  expect(v1.replaced.differs({ to: 'digits' }, { digits: 2 })).toBeUndefined()
 })
 
 describe('digits', () => {

@@ -3,7 +3,6 @@ import { script as sandbox } from '../../engine/workflow/sandbox'
 import { type Host, LosslessNumber, type PortValues, parseLossless, type ScriptRequest } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import script from '.'
-import version1 from './v1'
 
 const run = async (config: Record<string, unknown>, inputs: PortValues = { value: null }) => {
   const { outputs, reasons } = await runBrick(script, { config, inputs, script: sandbox })
@@ -34,12 +33,6 @@ describe('script', () => {
     const days = parseLossless('{"2026-12-18": {"close": "3482.24"}, "2026-12-17": {"close": "3390.01"}}')
     const given = { config: { code: 'return Object.keys(inputs.value)[0]' }, inputs: { value: days }, script: sandbox }
     expect((await runBrick(script, given)).outputs.value).toBe('2026-12-18')
-    expect((await runBrick(version1, given)).outputs.value).toBe('2026-12-17')
-  })
-  it('of version 1 are told of that only where they go through keys', () => {
-    const told = (code: string) => version1.replaced.differs(version1.config.parse({ code })) !== undefined
-    expect(['return Object.entries(inputs.value)[0]', 'for (const key in inputs.value) return key'].map(told)).toEqual([true, true])
-    expect(['return inputs.value.price', 'for (const one of inputs.value) return one'].map(told)).toEqual([false, false])
   })
   it('runs TypeScript', async () => {
     const code = 'const double = (n: number): number => n * 2\nreturn double(21) as number'

@@ -6,9 +6,9 @@ import { checkTimeUnits, compileFormula, formulaIssue } from '../kit/formula'
 import { OTHERWISE, type SwitchConfig } from './config'
 import { matchLiteralSpelling } from './literal-spelling'
 
-export type SwitchRun = Pick<ExecuteContext<SwitchConfig, never>, 'config' | 'inputs' | 'inputTypes' | 'inputName'>
+type SwitchRun = Pick<ExecuteContext<SwitchConfig, never>, 'config' | 'inputs' | 'inputTypes' | 'inputName'>
 
-const compileCase = (when: string, type: SwitchConfig['type']) => compileFormula(when, { value: type }, { hasTimes: true })
+const compileCase = (when: string, type: SwitchConfig['type']) => compileFormula(when, { value: type })
 
 /** Returns the branch to take, with an explanation. @throws {Fault} `input_missing`, and those of the comparison and the formulas. */
 export function chooseCase({ config, inputs: { value }, inputTypes, inputName }: SwitchRun): { branch: string; reason: string } {

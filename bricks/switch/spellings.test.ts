@@ -2,7 +2,6 @@ import { stringToHex } from 'viem'
 import { expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v1 from './v1'
 
 const checksummed = '0xAb5801a7D398351b8bE11C439e05C5B3259aeC9B'
 const address = checksummed.toLowerCase()
@@ -12,10 +11,9 @@ it.each([
   ['value', checksummed, address],
   ['value', 'MKR', mkr],
   ['formula', `value == "${checksummed}"`, address],
-])('by %s, the case %s matches %s from version 2 on', async (by, when, value) => {
+])('by %s, the case %s matches %s', async (by, when, value) => {
   const given = { config: { by, type: 'text', cases: [{ name: 'hit', when }] }, inputs: { value } }
   expect((await runBrick(brick, given)).outputs).toEqual({ hit: true })
-  expect((await runBrick(v1, given)).outputs).toEqual({ otherwise: true })
 })
 
 it('warns about two spellings of one case', () => {

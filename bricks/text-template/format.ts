@@ -20,29 +20,26 @@ type Formatter = (value: Value) => string
 const DIGITS = /^\d{1,2}$/
 const MAX_DIGITS = 36
 
-/** The JSON serializers, by format name. */
-export type JsonSerializers = Readonly<{ json: Formatter; canonical?: Formatter; readable?: true }>
+/** Keeps the source’s key order, and writes numbers without an exponent. */
+const writePlainJson: Formatter = (value) => sourceJson(withPlainNumbers(value))
 
-/** Version 1 sorts the keys of objects. */
-export const V1_SERIALIZERS: JsonSerializers = { json: canonicalJson }
-/** `json` keeps the source’s key order. `canonical` sorts keys, so that workers write the same text even if a source varies the order. */
-export const V2_SERIALIZERS: JsonSerializers = { json: sourceJson, canonical: canonicalJson }
-/** With `readable`, a list or record without a format shows its times as dates. */
-export const V3_SERIALIZERS: JsonSerializers = { ...V2_SERIALIZERS, readable: true }
-/** Numbers have no exponent, except in `canonical`, which follows RFC 8785 so that others can reproduce its hash. */
-export const V4_SERIALIZERS: JsonSerializers = { ...V3_SERIALIZERS, json: (value) => sourceJson(withPlainNumbers(value)) }
+/** `canonical` follows RFC 8785, so workers write the same text even if a source varies the order, and others can reproduce its hash. */
+const JSON_FORMATTERS: ReadonlyMap<string, Formatter> = new Map([
+  ['json', writePlainJson],
+  ['canonical', canonicalJson],
+])
 
 /** Returns why a format is invalid for a type, or undefined if it is valid. The empty format is always valid. */
-export function refuseFormat(type: WireType, format: string, serializers: JsonSerializers): string | undefined {
-  if (formatterFor(type, format, serializers)) return undefined
-  const known = [...formatsOf(type), 'json', ...(serializers.canonical ? ['canonical'] : [])].join(', ')
+export function refuseFormat(type: WireType, format: string): string | undefined {
+  if (formatterFor(type, format)) return undefined
+  const known = [...formatsOf(type), ...JSON_FORMATTERS.keys()].join(', ')
   return `“${format}” is not a format of ${formatType(type)}. Use ${known}, or none.`
 }
 
 /** Formats a placeholder’s value as text. @throws {Fault} `bad_input`. */
-export function formatValue(name: string, type: WireType, format: string, value: Value, serializers: JsonSerializers): string {
+export function formatValue(name: string, type: WireType, format: string, value: Value): string {
   try {
-    return formatterFor(type, format, serializers)?.(value) ?? ''
+    return formatterFor(type, format)?.(value) ?? ''
   } catch (cause) {
     if (!(cause instanceof TypeError)) throw cause
     throw new Fault('bad_input', `The value at “${name}” cannot be written: ${cause.message.replace(/\.$/, '')}.`, {
@@ -72,10 +69,10 @@ function formatsOf(type: WireType): string[] {
 }
 
 /** Returns the formatter for a type and a format, or undefined if the type lacks that format. */
-function formatterFor(type: WireType, format: string, serializers: JsonSerializers): Formatter | undefined {
-  const asJson = format === 'json' ? serializers.json : format === 'canonical' ? serializers.canonical : undefined
+function formatterFor(type: WireType, format: string): Formatter | undefined {
+  const asJson = JSON_FORMATTERS.get(format)
   if (type.kind === 'optional') {
-    const write = formatterFor(type.of, format, serializers)
+    const write = formatterFor(type.of, format)
     return write && ((value) => (value === null ? (asJson ? 'null' : '') : write(value)))
   }
   if (asJson) return asJson
@@ -97,8 +94,7 @@ function formatterFor(type: WireType, format: string, serializers: JsonSerialize
       return format === '' ? String : undefined
     }
     default:
-      if (format !== '') return undefined
-      return serializers.readable ? (value) => serializers.json(timesAsDates(type, value)) : serializers.json
+      return format === '' ? (value) => writePlainJson(timesAsDates(type, value)) : undefined
   }
 }
 

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import { inputPorts, parseLossless, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import textTemplate from '.'
-import v1 from './v1'
 
 const run = async (template: string, type: string, value?: Value) =>
   (await runBrick(textTemplate, { config: { template, inputs: { v: type } }, inputs: value === undefined ? {} : { v: value } })).outputs
@@ -51,15 +50,6 @@ describe('places', () => {
         expect(JSON.parse(String(await run('{{v:json}}', 'text', text)))).toBe(text)
       }),
     ))
-})
-
-it('version 1 goes on sorting the keys of objects, and says so where there may be some', async () => {
-  const value = parseLossless('{"b":1,"a":2}')
-  const config = { template: '{{v}}', inputs: { v: 'json' } }
-  expect((await runBrick(v1, { config, inputs: { v: value } })).outputs.value).toBe('{"a":2,"b":1}')
-  expect(v1.replaced.differs(v1.config.parse(config))).toContain('{{v:canonical}}')
-  expect(v1.replaced.differs(v1.config.parse({ ...config, inputs: { v: 'decimal' } }))).toBeUndefined()
-  expect(v1.check?.({ config: v1.config.parse({ ...config, template: '{{v:canonical}}' }), inputs: {} })).toHaveLength(1)
 })
 
 describe('mistakes are found before any run', () => {

@@ -1,6 +1,6 @@
 import { type ConfigIssue, parseType } from '../kit'
 import type { TextTemplateConfig } from './config'
-import { type JsonSerializers, refuseFormat } from './format'
+import { refuseFormat } from './format'
 
 /** A piece of a template: literal text, or the placeholder of an input. */
 export type Piece = { text: string } | { name: string; format: string }
@@ -29,7 +29,7 @@ function parsePlaceholder(inside: string): Piece {
 }
 
 /** Reports unclosed or unknown placeholders, invalid formats and unused inputs. */
-export function checkTemplate({ template, inputs }: TextTemplateConfig, serializers: JsonSerializers): ConfigIssue[] {
+export function checkTemplate({ template, inputs }: TextTemplateConfig): ConfigIssue[] {
   const pieces = parseTemplate(template)
   if (!pieces) {
     return [{ code: 'bad_template', path: 'template', message: 'A “{{” is not closed by “}}”. For literal braces, write “\\{{”.' }]
@@ -39,7 +39,7 @@ export function checkTemplate({ template, inputs }: TextTemplateConfig, serializ
   const issues = placeholders.flatMap(({ name, format }): ConfigIssue[] => {
     const type = Object.hasOwn(inputs, name) ? inputs[name] : undefined
     if (type === undefined) return [unknownPlaceholder(template, name, names)]
-    const reason = refuseFormat(parseType(type), format, serializers)
+    const reason = refuseFormat(parseType(type), format)
     return reason === undefined ? [] : [{ code: 'bad_template', path: 'template', message: `{{${name}:${format}}}: ${reason}` }]
   })
   const used = new Set(placeholders.map(({ name }) => name))

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { outputTypes, parseType } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import units from '.'
-import v1 from './v1'
 
 const gold = { from: 'ozt', to: 'g' }
 const check = (config: object, type: string) => units.check?.({ config: units.config.parse(config), inputs: { value: parseType(type) } })
@@ -29,11 +28,4 @@ it('keeps the currency of a price, and has no price per temperature', () => {
   const config = units.config.parse({ ...gold, valueIs: 'price' })
   expect(outputTypes(units, config, { value: parseType('price(XAU/USD)') })).toEqual({ value: 'decimal(USD)' })
   expect(check({ valueIs: 'price' }, 'decimal')).toMatchObject([{ code: 'price_or_quantity' }])
-})
-
-it('keeps version 1 as it was, and warns about it', async () => {
-  expect((await runBrick(v1, { config: gold, inputs: { value: '3961.5' } })).outputs.value).toBe('123216.423343')
-  for (const type of ['decimal(USD)', 'decimal(kWh)'])
-    expect(v1.check?.({ config: v1.config.parse(gold), inputs: { value: parseType(type) } })).toEqual([])
-  expect(v1.replaced.differs(gold)).toContain('price per ozt')
 })

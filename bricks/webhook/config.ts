@@ -21,8 +21,23 @@ const isFieldType = (text: string): boolean => {
   }
 }
 
-/** Settings of version 1, which has only one signature format. */
-export const webhookConfigV1 = z.object({
+const prefixSetting = () =>
+  z
+    .string()
+    .regex(/^[!-~]{0,20}$/, 'Enter up to 20 ASCII characters, without spaces.')
+    .default('')
+
+/** Settings of the webhook trigger. */
+export const webhookConfig = z.object({
+  sender: z
+    .enum(['own', ...SENDER_IDS])
+    .default('own')
+    .meta({
+      title: 'Sender',
+      widget: 'select',
+      names: { own: 'Custom', ...Object.fromEntries(SENDER_IDS.map((id) => [id, senders[id].title])) },
+      description: 'Determines how messages are verified.',
+    }),
   auth: z.enum(SCHEMES).default('hmac').meta({
     title: 'Signature scheme',
     widget: 'select',
@@ -68,26 +83,6 @@ export const webhookConfigV1 = z.object({
   timestampHeader: headerSetting().default('x-timestamp').meta({ title: 'Timestamp header', widget: 'text', advanced: true }),
   maxBytes: z.int().min(1).max(262_144).default(65_536).meta({ title: 'Max body size', widget: 'number', unit: 'bytes', advanced: true }),
   perMinute: z.int().min(1).max(60_000).default(60).meta({ title: 'Rate limit', widget: 'number', unit: 'per minute', advanced: true }),
-})
-
-const prefixSetting = () =>
-  z
-    .string()
-    .regex(/^[!-~]{0,20}$/, 'Enter up to 20 ASCII characters, without spaces.')
-    .default('')
-
-/** Settings of the webhook trigger. */
-export const webhookConfig = z.object({
-  sender: z
-    .enum(['own', ...SENDER_IDS])
-    .default('own')
-    .meta({
-      title: 'Sender',
-      widget: 'select',
-      names: { own: 'Custom', ...Object.fromEntries(SENDER_IDS.map((id) => [id, senders[id].title])) },
-      description: 'Determines how messages are verified.',
-    }),
-  ...webhookConfigV1.shape,
   signed: z
     .string()
     .max(200)

@@ -1,12 +1,10 @@
 import { createHash, createHmac, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { upgradeFix } from '../../engine/workflow/compile/newer-version'
 import { Fault, isLosslessNumber, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import webhook from '.'
 import { SCHEMES, type Scheme } from './signature'
-import v1 from './v1'
 
 const nowMs = 1_795_357_920_214
 const seconds = String(Math.floor(nowMs / 1000))
@@ -197,30 +195,12 @@ describe('a sender of your own', () => {
   })
 })
 
-it('version 1 goes on reading its messages, and names them as before', () => {
+it('names a message by the hash of its time and body, which running deployments have stored', () => {
   const given = message('hmac')
-  const input = v1.trigger?.delivery?.admit(v1.config.parse({}), given, nowMs, secret) ?? null
+  const input = webhook.trigger?.delivery?.admit(webhook.config.parse({}), given, nowMs, secret) ?? null
   expect(input).toEqual({ body: given.body, timestamp: seconds, signature: '' })
-  const name = v1.trigger?.delivery?.verify(v1.config.parse({}), input, nowMs)
+  const name = webhook.trigger?.delivery?.verify(webhook.config.parse({}), input, nowMs)
   expect(name).toBe(`0x${createHash('sha256').update(`${seconds}.${given.body}`).digest('hex')}`)
-  expect(v1.config.parse({ sender: 'github' })).not.toHaveProperty('sender')
-})
-
-describe('version 1 with the header of a known sender', () => {
-  const settings = { signatureHeader: 'x-hub-signature-256', timestampHeader: 'x-time' }
-  it('is told that version 2 knows that sender', () => {
-    expect(v1.replaced.differs(v1.config.parse(settings))).toContain('choose GitHub')
-    expect(v1.replaced.differs(v1.config.parse({ ...settings, signatureHeader: 'webhook-signature' }))).toBeUndefined()
-  })
-  it('takes the messages of one’s own sender after the upgrade as before', () => {
-    const { body, headers } = message('hmac')
-    const given = { body, headers: { 'x-hub-signature-256': headers['x-signature'] ?? '', 'x-time': seconds } }
-    const before = v1.trigger?.delivery?.admit(v1.config.parse(settings), given, nowMs, secret)
-    const node = { id: 'a', brick: 'webhook', version: 1, config: settings, position: { x: 0, y: 0 } }
-    expect(upgradeFix(node, v1, webhook)).toMatchObject({ version: 2, config: settings })
-    expect(before).toEqual({ body, timestamp: seconds, signature: '' })
-    expect(webhook.trigger?.delivery?.admit(webhook.config.parse(settings), given, nowMs, secret)).toEqual(before)
-  })
 })
 
 describe('who has to be believed', () => {

@@ -97,8 +97,6 @@ function convert(type: WireType, value: Json, where: string): Value {
     case 'bytes':
       return typeof value === 'string' ? value.toLowerCase() : value
     case 'address':
-      // SS58 support was added without a new brick version. That is safe for replay, because the gateway never started a run for a rejected
-      // payload.
       return typeof value === 'string' ? addressToHex(type.chain, value) : value
     case 'price':
       return isJsonObject(value) ? { ...value, amount: toWireValue({ kind: 'decimal' }, value.amount, `${where}.amount`) } : value

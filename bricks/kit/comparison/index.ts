@@ -1,6 +1,6 @@
 /**
  * The comparison of Condition, Switch and Lookup. A value’s declared type decides what it equals, and reads the text that it is compared
- * with. Released brick versions depend on these results, so a correction needs new versions of all three.
+ * with. A correction that changes a result needs a new version of all three.
  */
 export { isEqual, orderOf } from './compare'
 export { type Operand, operandOf, showOperand, withoutOptional } from './operand'

@@ -20,7 +20,7 @@ import { childrenOf, makeLiteralsExact, nodesOf } from './literals'
 import { AGGREGATES, type Interpretation, interpretFormula, UNIT_PRESERVING } from './measure'
 import { refusePowers } from './power-signs'
 import { refuseUnsafe } from './refuse-unsafe'
-import { refuseBadTimes, registerTimeFunctions, TIME_FUNCTIONS, toWireTime } from './time-functions'
+import { refuseBadTimes, registerTimeFunctions, toWireTime } from './time-functions'
 
 const SAME_UNIT_OPERATORS: ReadonlySet<string> = new Set(['+', '-', '<', '<=', '>', '>=', '==', '!='])
 
@@ -81,7 +81,7 @@ export interface CompiledFormula {
   sameUnitInputs: readonly (readonly string[])[]
   products: readonly Product[] | undefined
   ast: ASTNode
-  /** With `hasTimes`: the ways to read the formula’s units, the best first. If that one needs a conversion, `evaluate` fails. */
+  /** The ways to read the formula’s units, the best first. If that one needs a conversion, `evaluate` fails. */
   interpretations: readonly Interpretation[]
   /** Checks the cost of evaluating the formula once for each of `count` items. @throws {Fault} `formula_too_costly`. */
   refuseItems(count: number): void
@@ -100,52 +100,40 @@ const TIME_RESULTS: Partial<Record<FormulaResult, FormulaResult>> = { decimal: '
 
 export type { FormulaInputs }
 
-export interface FormulaOptions {
-  /**
-   * Tells times from numbers: the functions for units exist, a result that is a time has that type, and a plain number that meets a time
-   * needs a unit. Without it, as in the brick versions up to release 0.5.0, a time is a number of milliseconds.
-   */
-  hasTimes?: boolean
-}
-
 const cache = new Map<string, CompiledFormula>()
 /** A first-level cache keyed by the identity of `inputTypes`, so that repeated runs of a step need not build a string key. */
-const byInputs = {
-  withTimes: new WeakMap<object, Map<string, CompiledFormula>>(),
-  withoutTimes: new WeakMap<object, Map<string, CompiledFormula>>(),
-}
+const byInputs = new WeakMap<object, Map<string, CompiledFormula>>()
 
 /**
  * Compiles a CEL formula over named, typed inputs, with caching.
  * @throws {Fault} `bad_formula`, with a caret under the error in its message.
  */
-export function compileFormula(expression: string, inputTypes: FormulaInputs, { hasTimes = false }: FormulaOptions = {}): CompiledFormula {
-  const known = hasTimes ? byInputs.withTimes : byInputs.withoutTimes
-  let own = known.get(inputTypes)
+export function compileFormula(expression: string, inputTypes: FormulaInputs): CompiledFormula {
+  let own = byInputs.get(inputTypes)
   if (!own) {
     own = new Map()
-    known.set(inputTypes, own)
+    byInputs.set(inputTypes, own)
   }
   let compiled = own.get(expression)
   if (compiled) return compiled
-  const key = JSON.stringify([expression, Object.entries(inputTypes).sort(), hasTimes])
-  compiled = cache.get(key) ?? compile(expression, inputTypes, hasTimes)
+  const key = JSON.stringify([expression, Object.entries(inputTypes).sort()])
+  compiled = cache.get(key) ?? compile(expression, inputTypes)
   if (cache.size >= 256) cache.clear()
   cache.set(key, compiled)
   own.set(expression, compiled)
   return compiled
 }
 
-function compile(expression: string, inputTypes: FormulaInputs, hasTimes: boolean): CompiledFormula {
+function compile(expression: string, inputTypes: FormulaInputs): CompiledFormula {
   const language = createLanguage()
-  if (hasTimes) registerTimeFunctions(language)
+  registerTimeFunctions(language)
   const types = new Map(Object.entries(inputTypes).map(([name, text]) => [name, parseType(text)]))
   for (const [name, type] of types) language.registerVariable(name, celType(name, type))
   const { ast } = parse(language, expression, expression, (offset) => offset)
-  refuseUnsafe(expression, ast, hasTimes ? TIME_FUNCTIONS : undefined)
+  refuseUnsafe(expression, ast)
   const { program, result } = buildProgram(language, expression, ast)
   refuseBadTimes(expression, ast)
-  const interpretations = hasTimes ? interpretFormula(ast, types) : []
+  const interpretations = interpretFormula(ast, types)
   const [missingUnit] = interpretations[0]?.conversions ?? []
   const timeResult = interpretations[0]?.measure === 'time' ? TIME_RESULTS[result] : undefined
   const checkCost = costOf(ast, types)

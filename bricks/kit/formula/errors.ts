@@ -1,4 +1,4 @@
-import { Fault, type FaultFacts } from '..'
+import { Fault } from '..'
 import { NUMBER_TYPE } from './decimal-type'
 
 /** Converts a cel-js error to a message in the product’s terms and an offset in the user’s original formula. */
@@ -20,13 +20,12 @@ export const readable = (text: string): string =>
     .replace(/^Unexpected token: EOF$/, 'The formula ends too early')
 
 /** Builds the Fault for an error in a formula. Its message shows the line with a caret under `offset`. */
-export function badFormula(expression: string, message: string, offset: number, cause?: unknown, facts: FaultFacts = {}): Fault {
+export function badFormula(expression: string, message: string, offset: number, cause?: unknown): Fault {
   const before = expression.slice(0, offset)
   const lineStart = before.lastIndexOf('\n') + 1
   const line = expression.slice(lineStart).split('\n')[0] ?? ''
   return new Fault('bad_formula', `${message}\n  ${line}\n  ${' '.repeat(offset - lineStart)}^`, {
     remedy: 'Write a formula such as price * 1.02 or a > 3.',
-    facts,
     cause,
   })
 }

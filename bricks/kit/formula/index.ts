@@ -1,4 +1,4 @@
-export { type CompiledFormula, compileFormula, type FormulaOptions, type FormulaResult } from './compile'
+export { type CompiledFormula, compileFormula, type FormulaResult } from './compile'
 export { withWireUnits } from './conversions'
 export { formulaIssue } from './formula-issue'
 export { checkTimeUnits } from './time-issues'

@@ -2,6 +2,7 @@ import type { ASTNode } from '@marcbachmann/cel-js'
 import { readDecimal } from '..'
 import { badFormula } from './errors'
 import { digitsOf, nodesOf, TEXT_METHODS } from './literals'
+import { TIME_FUNCTIONS } from './time-functions'
 
 const FUNCTIONS: ReadonlySet<string> = new Set([
   'decimal',
@@ -16,12 +17,13 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   'floor',
   'ceil',
   'pow',
+  ...TIME_FUNCTIONS,
 ])
 /** The CEL macros that iterate over a list. */
 export const MACROS: ReadonlySet<string> = new Set(['map', 'filter', 'all', 'exists', 'exists_one'])
 
 /** Rejects constructs that could run for a long time or lose precision. @throws {Fault} `bad_formula`. */
-export function refuseUnsafe(expression: string, root: ASTNode, moreFunctions?: ReadonlySet<string>): void {
+export function refuseUnsafe(expression: string, root: ASTNode): void {
   for (const { node } of nodesOf(root)) {
     if (node.op === 'value' && typeof node.args === 'object' && node.args !== null)
       throw badFormula(
@@ -31,8 +33,8 @@ export function refuseUnsafe(expression: string, root: ASTNode, moreFunctions?: 
       )
     if (node.op === 'value' && (typeof node.args === 'number' || typeof node.args === 'bigint') && !isNumber(digitsOf(expression, node)))
       throw badFormula(expression, 'This number cannot be parsed.', node.start)
-    if (node.op === 'call' && !FUNCTIONS.has(node.args[0]) && !moreFunctions?.has(node.args[0]))
-      throw badFormula(expression, `There is no function ${node.args[0]}().`, node.start, undefined, { unknownFunction: node.args[0] })
+    if (node.op === 'call' && !FUNCTIONS.has(node.args[0]))
+      throw badFormula(expression, `There is no function ${node.args[0]}().`, node.start)
     if (node.op !== 'rcall') continue
     const [method, , args] = node.args
     if (MACROS.has(method)) {

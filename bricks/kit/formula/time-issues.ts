@@ -9,10 +9,10 @@ import { textOf } from './wrap-nodes'
 /** With more numbers than this, only one unit for all of them is offered, not every combination. */
 const MAX_COMBINED = 2
 
-/** Compiles a formula of a version that tells times from numbers. Returns undefined if it is invalid or lacks a unit. */
-export function compileIfValid(expression: string, inputs: FormulaInputs): CompiledFormula | undefined {
+/** Compiles a formula. Returns undefined if it is invalid or lacks a unit. */
+function compileIfValid(expression: string, inputs: FormulaInputs): CompiledFormula | undefined {
   try {
-    const compiled = compileFormula(expression, inputs, { hasTimes: true })
+    const compiled = compileFormula(expression, inputs)
     return compiled.interpretations[0]?.conversions.length ? undefined : compiled
   } catch (error) {
     if (error instanceof Fault) return undefined
@@ -24,7 +24,7 @@ export function compileIfValid(expression: string, inputs: FormulaInputs): Compi
  * Returns the cheapest interpretation, and the second one if the formula leaves the kind of its result open. That is so in `now - x`, where
  * `x` could be a duration or a time.
  */
-export function plausibleInterpretations([best, second]: readonly Interpretation[]): Interpretation[] {
+function plausibleInterpretations([best, second]: readonly Interpretation[]): Interpretation[] {
   if (!best) return []
   const isOpen = best.measure === 'time' && second?.conversions.at(-1)?.from === 'duration'
   const differsInRolesOnly = second?.conversions.length === best.conversions.length + 1
@@ -33,9 +33,9 @@ export function plausibleInterpretations([best, second]: readonly Interpretation
   return second && isOpen && differsInRolesOnly && isPlausible ? [best, second] : [best]
 }
 
-/** Reports a missing unit in the formula at `path`, which has compiled with `hasTimes`. Each fix gives a formula that compiles. */
+/** Reports a missing unit in the formula at `path`, which has compiled. Each fix gives a formula that compiles. */
 export function checkTimeUnits(path: string, expression: string, inputs: FormulaInputs): ConfigIssue[] {
-  const { ast, interpretations } = compileFormula(expression, inputs, { hasTimes: true })
+  const { ast, interpretations } = compileFormula(expression, inputs)
   const missing = interpretations[0]?.conversions ?? []
   const reported = missing.find(({ from }) => from === 'time') ?? missing.find(({ node }) => !statedUnitOf(node, inputs)) ?? missing[0]
   if (!reported) return []

@@ -24,7 +24,7 @@ const values = {
   lag: '250',
   wait: '5',
 }
-const compile = (formula: string) => compileFormula(formula, types, { hasTimes: true })
+const compile = (formula: string) => compileFormula(formula, types)
 const check = (formula: string) => checkTimeUnits('formula', formula, types)
 const fixesOf = (formula: string) =>
   check(formula).flatMap(({ fix, choices = [] }) => (fix && 'value' in fix ? [fix] : choices).map(({ title, value }) => ({ title, value })))
@@ -121,8 +121,4 @@ test('a fixed time is read before a run', () => {
 test('a present-day time in the other unit is refused', () => {
   expect(() => compile('fromUnixSeconds(unlock * 1000)').evaluate(values)).toThrow('2030-01-01T00:00:00Z as milliseconds')
   expect(() => compile('fromUnixMs(unlock)').evaluate(values)).toThrow('2030-01-01T00:00:00Z as seconds')
-})
-
-test('released versions have no functions for units', () => {
-  expect(() => compileFormula('now + hours(1)', types)).toThrow('There is no function hours()')
 })

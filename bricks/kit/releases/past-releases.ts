@@ -13,8 +13,6 @@ export const describeRelease = (release: PastRelease): string => `${VERSIONS[rel
 const ADDED_IN = {
   /** EWMA warns of a result that rounds to 0. */
   zeroAverageWarning: 'ea396256',
-  /** Formula can index a list by a computed decimal. */
-  computedIndexes: 'ea396256',
   /** Price oracle leaves out closed markets, maps two more symbols, and names a missing USDT rate. */
   updatedMarkets: 'ea396256',
   /** A timestamp may be a regional date, such as 20.11.2026. */

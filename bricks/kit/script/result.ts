@@ -3,23 +3,22 @@ import { mapAccounts } from '../chains/accounts'
 import { decodeSs58 } from '../chains/ss58'
 import type { ExecuteContext } from '../definition/execute'
 import { isJsonObject } from '../json/json-fields'
-import { describeSecondsIn, READS_MILLISECONDS } from '../time/seconds-in-value'
+import { describeSecondsIn } from '../time/seconds-in-value'
 import { isRecentSeconds } from '../time/unix-seconds'
 import { truncate } from '../truncate'
 import { readTypedText } from '../typed-text'
-import { asWarning } from '../warning'
 import type { ScriptConfig } from './config'
 
 type ResultConfig = Pick<ScriptConfig, 'output' | 'ss58'>
 
-/** Converts a script’s return value to its output’s type. */
-export type ResultReader = (returned: Json, context: Pick<ExecuteContext<ResultConfig, never>, 'config' | 'nowMs' | 'explain'>) => Value
-
-/** A time is a date, or Unix ms that cannot be seconds. @throws {Fault} `time_unit`, `bad_value`, `script_type`. */
-export const readResult: ResultReader = (returned, { config, nowMs }) => {
+/**
+ * Converts a script’s return value to its output’s type. A time is a date, or Unix ms that cannot be seconds.
+ * @throws {Fault} `time_unit`, `bad_value`, `script_type`.
+ */
+export function readResult(returned: Json, { config, nowMs }: Pick<ExecuteContext<ResultConfig, never>, 'config' | 'nowMs'>): Value {
   const type = parseType(config.output)
   refuseSeconds(describeSecondsIn(type, returned, 'result'))
-  const value = convertResult(returned, config, { nowMs, readsDates: true })
+  const value = convertResult(returned, config, nowMs)
   // `new Date(seconds)` gives a day in early 1970. Other early dates stay valid.
   refuseSeconds(describeSecondsIn(type, value, 'result', isRecentSeconds))
   return value
@@ -32,32 +31,19 @@ function refuseSeconds(seconds: string | undefined): void {
   })
 }
 
-/** Up to Script 2 and Stateful script 1, every integer is a time in Unix ms. @throws {Fault} `script_type`. */
-export const readResultInMs: ResultReader = (returned, { config, nowMs, explain }) => {
-  const value = convertResult(returned, config, { nowMs, readsDates: false })
-  const seconds = describeSecondsIn(parseType(config.output), returned, 'result')
-  if (seconds !== undefined) explain(asWarning(`${READS_MILLISECONDS} ${seconds} If it is seconds, multiply it by 1000.`))
-  return value
-}
-
-interface Rules {
-  nowMs: number
-  readsDates: boolean
-}
-
 /**
  * Numbers become canonical decimals, hex becomes lower case, and a plain number is
  * accepted as a price. @throws {Fault} `script_type`.
  */
-function convertResult(returned: Json, { output, ss58 }: ResultConfig, rules: Rules): Value {
+function convertResult(returned: Json, { output, ss58 }: ResultConfig, nowMs: number): Value {
   const type = parseType(output)
   const withSs58 = () =>
     coerceToType(
       type,
       mapAccounts(type, returned, (text) => decodeSs58(text) ?? text),
-      rules,
+      nowMs,
     )
-  const value = ss58 ? withSs58() : coerceToType(type, returned, rules)
+  const value = ss58 ? withSs58() : coerceToType(type, returned, nowMs)
   const reason = refuseValue(type, value)
   if (reason === undefined) return value
   const needsSs58 = refuseValue(type, withSs58()) === undefined
@@ -67,10 +53,10 @@ function convertResult(returned: Json, { output, ss58 }: ResultConfig, rules: Ru
   })
 }
 
-function coerceToType(type: WireType, value: Json, rules: Rules): Value {
+function coerceToType(type: WireType, value: Json, nowMs: number): Value {
   switch (type.kind) {
     case 'time':
-      return rules.readsDates && typeof value === 'string' ? readTypedText(type, value, { name: 'result' }) : value
+      return typeof value === 'string' ? readTypedText(type, value, { name: 'result' }) : value
     case 'decimal':
       return decimalOf(value) ?? value
     case 'bytes':
@@ -80,20 +66,20 @@ function coerceToType(type: WireType, value: Json, rules: Rules): Value {
       const given = isJsonObject(value) ? value : { amount: value }
       const amount = decimalOf(given.amount ?? null)
       if (amount === undefined) return value
-      return { base: type.base ?? null, quote: type.quote ?? null, timeMs: rules.nowMs, sources: ['script'], ...given, amount }
+      return { base: type.base ?? null, quote: type.quote ?? null, timeMs: nowMs, sources: ['script'], ...given, amount }
     }
     case 'list':
-      return Array.isArray(value) ? value.map((item) => coerceToType(type.of, item, rules)) : value
+      return Array.isArray(value) ? value.map((item) => coerceToType(type.of, item, nowMs)) : value
     case 'record':
       if (!isJsonObject(value)) return value
       return Object.fromEntries(
         Object.entries(value).map(([name, field]) => {
           const fieldType = Object.hasOwn(type.fields, name) ? type.fields[name] : undefined
-          return [name, fieldType ? coerceToType(fieldType, field, rules) : field]
+          return [name, fieldType ? coerceToType(fieldType, field, nowMs) : field]
         }),
       )
     case 'optional':
-      return value === null ? null : coerceToType(type.of, value, rules)
+      return value === null ? null : coerceToType(type.of, value, nowMs)
     default:
       return value
   }

@@ -23,12 +23,12 @@ export const scriptDefinition = {
 /** Runs a brick's code in the sandbox. `extraInputs` are passed to the code beside the values of the ports. */
 export async function runScript(
   { config, inputs, host, nowMs, trigger }: ExecuteContext<ScriptConfig, 'script'>,
-  { sortKeys = false, extraInputs = {} }: { sortKeys?: boolean; extraInputs?: Record<string, Json> },
+  extraInputs: Record<string, Json> = {},
 ) {
   const { code, language, gas } = config
   // The seed is the same for every worker, and differs between runs.
   const seed = canonicalJson([trigger, code])
-  return host.script.run({ code, language, gas, nowMs, seed, inputs: { ...readInputs(config, inputs), ...extraInputs }, sortKeys })
+  return host.script.run({ code, language, gas, nowMs, seed, inputs: { ...readInputs(config, inputs), ...extraInputs } })
 }
 
 /** The gas that a slow machine executes per millisecond. */

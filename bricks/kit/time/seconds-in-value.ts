@@ -22,6 +22,3 @@ export function describeSecondsIn(type: WireType, value: Value | undefined, path
       .find(Boolean)
   return undefined
 }
-
-/** Starts the warning of a released version about such a number. */
-export const READS_MILLISECONDS = 'This version reads a time as milliseconds:'

@@ -11,7 +11,7 @@ const CONTRACT: Source = [
   'evm-read@1',
   { chain: 'eip155:1', mode: 'call', contract: `0x${'77'.repeat(20)}`, function: 'unlockTime() returns (uint256)' },
 ]
-const COMPUTED: Source = ['formula@2', { expression: '1893456000 * 1000', inputs: {} }]
+const COMPUTED: Source = ['formula@3', { expression: '1893456000 * 1000', inputs: {} }]
 
 function lockGraph(version: number, source: Source) {
   const output = source === CONTRACT ? 'value' : 'result'
@@ -26,17 +26,12 @@ function lockGraph(version: number, source: Source) {
 
 const findingsIn = (graph: ReturnType<typeof graphOf>) => compile(graph, catalogue).diagnostics.filter(({ node }) => node === 'lock')
 
-test('a contract’s number beside a time is misread, and one click gives a graph that compiles', () => {
+test('an earlier version’s number beside a time needs a confirmation, and then its unit', () => {
   const graph = lockGraph(2, CONTRACT)
   const findings = findingsIn(graph)
-  expect(findings).toMatchObject([{ code: 'value_misread', fix: { config: { expression: 'now >= fromUnixSeconds(unlock)' } } }])
+  expect(findings).toContainEqual(expect.objectContaining({ code: 'brick_changed', severity: 'error' }))
   const upgrades = findings.flatMap((finding) => upgradeFixOf(finding) ?? [])
-  expect(findingsIn(applyUpgrades(graph, upgrades))).toEqual([])
-})
-
-test('another number raises no alert, and its upgrade asks for the unit', () => {
-  const choices = ['now >= fromUnixMs(unlock)', 'now >= fromUnixSeconds(unlock)'].map((expression) => ({ config: { expression } }))
-  expect(findingsIn(lockGraph(2, COMPUTED))).toMatchObject([{ code: 'newer_version', choices }])
+  expect(findingsIn(applyUpgrades(graph, upgrades))).toMatchObject([{ code: 'time_unit' }])
 })
 
 test('the newest version refuses the number, and offers both units', () => {

@@ -1,14 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { canonicalJson, plainValue, type ScriptRequest, sourceJson } from '../../../bricks/kit'
+import { plainValue, type ScriptRequest, sourceJson } from '../../../bricks/kit'
 import type { Locate } from './reply'
 
 const HEAD = '(function(inputs){"use strict";'
 const TAIL = '\n;if(typeof main==="function")return main(inputs)\n})'
 
 /** Builds the argument of the prelude’s `call`: the code, its inputs, and the seed of its random numbers. */
-export function writeRequest({ inputs, seed, sortKeys = false }: ScriptRequest, code: string): string {
-  const write = sortKeys ? canonicalJson : sourceJson
-  const given = write({ inputs: plainValue(inputs), random: randomState(seed) })
+export function writeRequest({ inputs, seed }: ScriptRequest, code: string): string {
+  const given = sourceJson({ inputs: plainValue(inputs), random: randomState(seed) })
   return `${JSON.stringify({ head: HEAD, code, tail: TAIL }).slice(0, -1)},${given.slice(1)}`
 }
 

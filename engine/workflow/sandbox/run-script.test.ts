@@ -42,10 +42,9 @@ describe('a script', () => {
     expect(await valueFrom('return inputs', { inputs })).toEqual({ exact: '0.10000000000000000000001', double: 0.1, decimal: '1.5' })
     expect(await valueFrom('return [2n ** 70n, 1e21, 5e-324, -0]')).toEqual(['1180591620717411303424', 1e21, 5e-324, 0])
   })
-  it('sees fields as they came, or in one order however they came', async () => {
+  it('sees fields as they came', async () => {
     const keys = 'return Object.keys(inputs).join()'
     expect(await valueFrom(keys, { inputs: { b: 1, a: 2 } })).toBe('b,a')
-    expect(await valueFrom(keys, { inputs: { b: 1, a: 2 }, sortKeys: true })).toBe('a,b')
   })
   it('has a clock that stands still, in UTC', async () => {
     expect(await valueFrom('const a = Date.now(); for (let i = 0; i < 1e5; i++); return [a, Date.now(), +new Date()]')).toEqual([

@@ -42,7 +42,7 @@ describe('suggestions in a formula', () => {
       unixMs: 'now',
     }
     for (const { label } of FORMULA_FUNCTIONS)
-      expect(() => compileFormula(`${label}(${calls[label] ?? '1'})`, { now: 'time' }, { hasTimes: true })).not.toThrow()
+      expect(() => compileFormula(`${label}(${calls[label] ?? '1'})`, { now: 'time' })).not.toThrow()
   })
 })
 

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { storedBrick } from '../kit/definition/migrate.fixture'
+import { migrate } from './migrate'
+
+it.each([
+  [1, 'json', '\\{{ {{ v }}', '\\{{ {{v:canonical}}', 'same'],
+  [1, 'decimal', '{{ v }}', '{{ v }}', 'same'],
+  [1, 'json?', '{{v}}', '{{v}}', 'corrected'],
+  [2, 'list<time>', '{{v}}', '{{v:json}}', 'same'],
+  [3, 'list<time>', '{{v}}', '{{v}}', 'same'],
+  [3, 'json', '{{v}}', '{{v}}', 'corrected'],
+  [3, 'json', '{{v:canonical}}', '{{v:canonical}}', 'same'],
+])('version %i with a %s turns %s into %s, which is %s', (version, type, stored, template, verdict) => {
+  expect(migrate(storedBrick(version, { template: stored, inputs: { v: type } }))).toMatchObject({ verdict, settings: { template } })
+})
