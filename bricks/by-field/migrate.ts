@@ -8,5 +8,9 @@ export const migrate: Migrate = ({ version, settings, inputs }) => {
   const plans = version === 1 && config ? planFields(config, inputs.value) : []
   const text = plans.find(({ take, type }) => take === 'mode' && ['text', 'json'].includes(withoutOption(type)?.kind ?? ''))
   if (!text) return { verdict: 'same', settings }
-  return { verdict: 'corrected', change: `The mode of “${text.name}” now keeps its letter case and spaces, so “Rain” no longer becomes “rain”.`, settings }
+  return {
+    verdict: 'corrected',
+    change: `The mode of “${text.name}” now keeps its letter case and spaces, so “Rain” no longer becomes “rain”.`,
+    settings,
+  }
 }

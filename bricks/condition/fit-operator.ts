@@ -1,7 +1,7 @@
 import type { InputTypes } from '../kit'
 import { withoutOptional } from '../kit/comparison'
 import { checkOperator } from './check'
-import { conditionConfig, type Operator } from './config'
+import { type ConditionConfig, conditionConfig, type Operator } from './config'
 
 const NUMBER_OR_DATE = /^-?[\d.]+(?:$|-\d)/
 

@@ -1,11 +1,11 @@
 import { defineBrick, Fault } from '../kit'
 import { checkCondition, checkEntered, ENTER_VALUE } from './check'
-import { OPERATORS, takesRight, type ConditionConfig, conditionConfig } from './config'
+import { type ConditionConfig, conditionConfig, OPERATORS, takesRight } from './config'
 import { decide } from './decide'
 import { describeDecision } from './describe-decision'
 import { fittingOperators, proposeOperator } from './fit-operator'
-import { valueTestOf } from './value-test'
 import { migrate } from './migrate'
+import { valueTestOf } from './value-test'
 
 /** Writes the comparison, such as “is above 50”. */
 function describe({ operator, right }: ConditionConfig): string {

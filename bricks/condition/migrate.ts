@@ -13,7 +13,9 @@ function judge({ version, settings, inputs, constants }: StoredBrick): Verdict {
   const { operator, right: text, ss58 } = config
   const [left, right] = [inputs.left, inputs.right].map((type) => withoutOption(type)?.kind)
   if (!takesRight(operator))
-    return left === 'bool' ? SAME : { verdict: 'corrected', change: 'The texts “true” and “false” and the numbers 1 and 0 now count as true and false.' }
+    return left === 'bool'
+      ? SAME
+      : { verdict: 'corrected', change: 'The texts “true” and “false” and the numbers 1 and 0 now count as true and false.' }
   if (right === undefined) {
     if (text === null) return SAME
     return isOrder(operator) ? (judgeTimeUnit(inputs.left, text) ?? SAME) : judgeEquality({ version, type: inputs.left, text, ss58 })

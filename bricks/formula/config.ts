@@ -45,25 +45,24 @@ const inputName = z
   .refine((name) => !RESERVED.has(name), 'This word is reserved. Use another name.')
 
 export const formulaConfig = z.object({
-    expression: z.string().min(1).max(2000).default('value').meta({
-      title: 'Formula',
-      widget: 'formula',
-      placeholder: 'price * 1.02',
-      description:
-        'Exact decimals; + − * / %, comparisons, && || !, a ? b : c, min, max, mean([a, b]), median([a, b, c]), abs, round, floor, ceil, pow(10, -8).',
+  expression: z.string().min(1).max(2000).default('value').meta({
+    title: 'Formula',
+    widget: 'formula',
+    placeholder: 'price * 1.02',
+    description:
+      'Exact decimals; + − * / %, comparisons, && || !, a ? b : c, min, max, mean([a, b]), median([a, b, c]), abs, round, floor, ceil, pow(10, -8).',
+  }),
+  inputs: z
+    .record(inputName, z.string().refine(isInputType, 'Use decimal, text, bool, time, price, or a list of one, such as list<decimal>.'))
+    .refine((inputs) => Object.keys(inputs).length <= 16, 'At most 16 inputs.')
+    .default({ value: 'decimal' })
+    .meta({
+      title: 'Inputs',
+      widget: 'map',
+      values: 'types',
+      description: 'Each name becomes an input port of the given type: decimal, text, bool, time or list<decimal>.',
     }),
-    inputs: z
-      .record(inputName, z.string().refine(isInputType, 'Use decimal, text, bool, time, price, or a list of one, such as list<decimal>.'))
-      .refine((inputs) => Object.keys(inputs).length <= 16, 'At most 16 inputs.')
-      .default({ value: 'decimal' })
-      .meta({
-        title: 'Inputs',
-        widget: 'map',
-        values: 'types',
-        description: 'Each name becomes an input port of the given type: decimal, text, bool, time or list<decimal>.',
-      }),
-    unit: unitSetting().meta({ title: 'Result unit', widget: 'text', placeholder: 'USD' }),
-  })
+  unit: unitSetting().meta({ title: 'Result unit', widget: 'text', placeholder: 'USD' }),
+})
 
 export type FormulaConfig = z.output<typeof formulaConfig>
-

@@ -31,4 +31,3 @@ function placesOf(factor: string, product: string): number | undefined {
     return undefined
   }
 }
-

@@ -27,6 +27,9 @@ it.each<[string, unknown]>([
   expect([verdict, (await runBrick(brick, { config: settings, inputs })).outputs]).toEqual(['same', { result }])
 })
 
-it.each(['now + 3600', 'now - 2592000', 'now > 1893456000', 'now >= x', 'now - x * 1000 > 3600'])('leaves the unit of %s to the owner', (expression) => {
-  expect(migrated(expression)).toMatchObject({ verdict: 'reinterpreted', settings: { expression } })
-})
+it.each(['now + 3600', 'now - 2592000', 'now > 1893456000', 'now >= x', 'now - x * 1000 > 3600'])(
+  'leaves the unit of %s to the owner',
+  (expression) => {
+    expect(migrated(expression)).toMatchObject({ verdict: 'reinterpreted', settings: { expression } })
+  },
+)

@@ -7,8 +7,7 @@ const NOW = Date.UTC(2027, 0, 5, 12)
 const types = { now: 'time', unlock: 'decimal' }
 const wires = { now: parseType('time'), unlock: parseType('decimal') }
 const configOf = (expression: string) => formula.config.parse({ expression, inputs: types })
-const run = (expression: string, unlock: string) =>
-  runBrick(formula, { config: configOf(expression), inputs: { now: NOW, unlock } })
+const run = (expression: string, unlock: string) => runBrick(formula, { config: configOf(expression), inputs: { now: NOW, unlock } })
 
 it('refuses to compare a time with a number, and offers Unix seconds', async () => {
   const fixed = 'now >= fromUnixSeconds(unlock)'

@@ -50,8 +50,6 @@ export interface VersionContext extends Pick<WorkflowFacts, 'expectsReaderChecks
   inputs?: InputTypes
   /** The text of each input whose value is fixed. */
   constants?: Readonly<Record<string, string>>
-  /** Whether an input gets a value that a contract gave, with nothing but agreement in between. */
-  isFromContract?(input: string): boolean
 }
 
 /**

@@ -1,10 +1,10 @@
 import { type BrickRow, type ConfigIssue, defineBrick, type InputPort, type ItemUse } from '../kit'
 import { ANY_LIST } from '../kit/types/list-types'
-import { givesList, listConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
+import { givesList, isWeighted, type ListConfig, listConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
+import { migrate } from './migrate'
 import { runList } from './run'
 import { checkEmptyValue, refuseItemsInSeconds } from './times'
 import { checkAccounts, checkGuards, checkList, resultType } from './types'
-import { migrate } from './migrate'
 
 const DESCRIPTIONS: Readonly<Record<Operation, (config: ListConfig) => string>> = {
   map: ({ formula }) => `map each item to ${formula}`,

@@ -24,5 +24,7 @@ export const migrate: Migrate = ({ version, settings: stored, inputs }) => {
   const hasOneSpelling = list?.kind === 'list' && ['decimal', 'price', 'bool', 'time', 'address'].includes(list.of.kind)
   const mayHoldText = items === 'text' || (items === 'any' && !hasOneSpelling)
   const comparesItems = operation === 'unique' || operation === 'mode' || (usesFormula(config) && /["']/.test(formula))
-  return version === 1 && mayHoldText && comparesItems ? { verdict: 'corrected', change: SPELLINGS, settings } : { verdict: 'same', settings }
+  return version === 1 && mayHoldText && comparesItems
+    ? { verdict: 'corrected', change: SPELLINGS, settings }
+    : { verdict: 'same', settings }
 }

@@ -1,8 +1,8 @@
 import { compareDecimals, Fault, isPrice, readDecimal, serializeValue, type Value, writeDecimal } from '../kit'
 import { filtersNulls, type ListConfig } from './config'
 import { type Item, numbersOf } from './read-items'
-import { compileItemFormula } from './typed-settings'
 import { mean, median, standardDeviation, sum, trimmedMean, weightedMean, weightedMedian } from './statistics'
+import { compileItemFormula } from './typed-settings'
 
 /** Applies the configured operation to a list’s items. @throws {Fault} `too_few_items`, `bad_weights`, and those of the formula. */
 export function operate(config: ListConfig, items: readonly Item[], weights: readonly Item[]): Value {

@@ -9,11 +9,7 @@ import { resultType } from './types'
 const TIMES = parseType('list<time>')
 
 /** Says so if JSON items that are read as times could be Unix seconds. The items of a wired list of times have their unit already. */
-function describeItemsInSeconds(
-  { items, operation }: ListConfig,
-  list: Value | undefined,
-  wire: WireType | undefined,
-): string | undefined {
+function describeItemsInSeconds({ items, operation }: ListConfig, list: Value | undefined, wire: WireType | undefined): string | undefined {
   const given = withoutOption(wire)
   const isTyped = given?.kind === 'list' && withoutOption(given.of)?.kind === 'time'
   return items === 'time' && operation !== 'count' && !isTyped ? describeSecondsIn(TIMES, list, 'value') : undefined

@@ -24,7 +24,10 @@ export const migrate: Migrate = (stored) => {
 function findSeconds({ table, as, missing, otherwise }: LookupConfig, { inputs }: StoredBrick): Verdict | undefined {
   const typed = inputs.table ? {} : table
   const times = as === 'time' ? [...Object.values(typed), ...(missing === 'default' ? [otherwise] : [])] : []
-  const verdicts = [...Object.keys(typed).map((key) => judgeTimeUnit(inputs.value, key)), ...times.map((text) => judgeTimeUnit({ kind: 'time' }, text))]
+  const verdicts = [
+    ...Object.keys(typed).map((key) => judgeTimeUnit(inputs.value, key)),
+    ...times.map((text) => judgeTimeUnit({ kind: 'time' }, text)),
+  ]
   return verdicts.find(Boolean)
 }
 

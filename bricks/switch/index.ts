@@ -1,8 +1,8 @@
 import { defineBrick } from '../kit'
 import { checkFormulaCases, checkValueCases, chooseCase } from './choose-case'
 import { OTHERWISE, switchConfig } from './config'
-import { valueTestOf } from './value-test'
 import { migrate } from './migrate'
+import { valueTestOf } from './value-test'
 
 export default defineBrick({
   id: 'switch',

@@ -2,7 +2,11 @@ import { expect, it } from 'vitest'
 import { storedBrick } from '../kit/definition/migrate.fixture'
 import { migrate } from './migrate'
 
-const settingsOf = (by: string, type: string, ...whens: string[]) => ({ by, type, cases: whens.map((when, at) => ({ name: `case${at}`, when })) })
+const settingsOf = (by: string, type: string, ...whens: string[]) => ({
+  by,
+  type,
+  cases: whens.map((when, at) => ({ name: `case${at}`, when })),
+})
 
 it.each([
   [1, 'value', 'decimal', ['1', '2.50'], 'same'],

@@ -10,7 +10,8 @@ export const migrate: Migrate = ({ version, settings, inputs }) => {
   const { data: config } = switchConfig.safeParse(settings)
   if (!config) return { verdict: 'same', settings }
   const { by, type, cases, ss58 } = config
-  if (by === 'value') return { ...worstOf(cases.map(({ when }) => judgeEquality({ version, type: inputs.value, text: when, ss58 }))), settings }
+  if (by === 'value')
+    return { ...worstOf(cases.map(({ when }) => judgeEquality({ version, type: inputs.value, text: when, ss58 }))), settings }
 
   if (type === 'time') {
     const formulas = cases.map(({ name, when }) => ({ name, ...migrateFormula(when, { value: type }) }))

@@ -1,56 +1,56 @@
 import { defineBrick, Fault, type InputPort, type PortValues, parseType, truncate } from '../kit'
 import { type TextTemplateConfig, textTemplateConfig } from './config'
 import { formatValue } from './format'
-import { checkTemplate, parseTemplate } from './parse'
 import { migrate } from './migrate'
+import { checkTemplate, parseTemplate } from './parse'
 
 /** The length limit of the result. Longer texts belong in storage, not on a wire. */
 const MAX_LENGTH = 200_000
 
 export default defineBrick({
-    id: 'text-template',
-    version: 4,
-    kind: 'transform',
-    title: 'Text template',
-    summary: 'Builds text from a template with placeholders.',
-    keywords: ['string', 'concat', 'join', 'format', 'interpolate'],
-    icon: 'type',
-    needs: [],
-    config: textTemplateConfig,
-    inputs: ({ inputs }) => Object.fromEntries(Object.entries(inputs).map(([name, type]) => [name, portOf(name, type)])),
-    outputs: { value: 'text' },
-    check: ({ config }) => checkTemplate(config),
-    data: { keepsWhole: () => true },
-    migrate,
-    summaryPhrase: ({ template }) => `write “${shorten(template)}”`,
-    editor: {
-      subtitle: ({ template }) => shorten(template),
-      rows: ({ inputs }) => Object.entries(inputs).map(([label, value]) => ({ label, value })),
+  id: 'text-template',
+  version: 4,
+  kind: 'transform',
+  title: 'Text template',
+  summary: 'Builds text from a template with placeholders.',
+  keywords: ['string', 'concat', 'join', 'format', 'interpolate'],
+  icon: 'type',
+  needs: [],
+  config: textTemplateConfig,
+  inputs: ({ inputs }) => Object.fromEntries(Object.entries(inputs).map(([name, type]) => [name, portOf(name, type)])),
+  outputs: { value: 'text' },
+  check: ({ config }) => checkTemplate(config),
+  data: { keepsWhole: () => true },
+  migrate,
+  summaryPhrase: ({ template }) => `write “${shorten(template)}”`,
+  editor: {
+    subtitle: ({ template }) => shorten(template),
+    rows: ({ inputs }) => Object.entries(inputs).map(([label, value]) => ({ label, value })),
+  },
+  codes: {
+    unknown_placeholder: {
+      title: 'The placeholder has no input',
+      cause: 'The template names an input that the brick does not have.',
+      remedy: 'Correct the name in the template, or add an input of that name.',
     },
-    codes: {
-      unknown_placeholder: {
-        title: 'The placeholder has no input',
-        cause: 'The template names an input that the brick does not have.',
-        remedy: 'Correct the name in the template, or add an input of that name.',
-      },
-      bad_template: {
-        title: 'The template is invalid',
-        cause: 'A placeholder is not closed, or its format is not valid for the type of its input.',
-        remedy: 'Write placeholders as {{name}} or {{name:2}}. The message lists the valid formats.',
-      },
-      unused_input: {
-        title: 'An input is not used',
-        cause: 'The template has no placeholder for this input.',
-        remedy: 'Add {{name}} to the template, or remove the input.',
-      },
-      text_too_long: {
-        title: 'The text is too long',
-        cause: 'With its values filled in, the text is longer than 200,000 characters.',
-        remedy: 'Remove long values from the template, or use their hash instead.',
-      },
+    bad_template: {
+      title: 'The template is invalid',
+      cause: 'A placeholder is not closed, or its format is not valid for the type of its input.',
+      remedy: 'Write placeholders as {{name}} or {{name:2}}. The message lists the valid formats.',
     },
-    execute: ({ config, inputs }) => ({ value: renderTemplate(config, inputs) }),
-  })
+    unused_input: {
+      title: 'An input is not used',
+      cause: 'The template has no placeholder for this input.',
+      remedy: 'Add {{name}} to the template, or remove the input.',
+    },
+    text_too_long: {
+      title: 'The text is too long',
+      cause: 'With its values filled in, the text is longer than 200,000 characters.',
+      remedy: 'Remove long values from the template, or use their hash instead.',
+    },
+  },
+  execute: ({ config, inputs }) => ({ value: renderTemplate(config, inputs) }),
+})
 
 const portOf = (name: string, type: string): InputPort => ({ title: name, accepts: [type] })
 

@@ -37,7 +37,9 @@ export const migrate: Migrate = ({ version, settings, inputs: wires }) => {
 
   const isRewritten = migrated.some((piece, index) => piece !== pieces[index])
   const result = isRewritten ? { ...settings, template: migrated.map(writePiece).join('') } : settings
-  return changes.size > 0 ? { verdict: 'corrected', change: [...changes].join(' '), settings: result } : { verdict: 'same', settings: result }
+  return changes.size > 0
+    ? { verdict: 'corrected', change: [...changes].join(' '), settings: result }
+    : { verdict: 'same', settings: result }
 }
 
 function writePiece(piece: Piece): string {

@@ -5,13 +5,13 @@ import { type WebhookConfig, webhookConfig } from './config'
 import { exampleOf } from './example'
 import { greet, isEndpointVerification } from './handshakes'
 import { admitMessage, keyFormatOf, parseMessage, secretOf, timeOf, usesPublicKey, verify } from './message'
+import { migrate } from './migrate'
 import { payloadTypes, readBody, readPayload } from './payload'
 import { SECRET_TOKEN_NAME } from './secret-token'
 import { signSample } from './send'
 import { type BodyForm, SENDER_IDS } from './senders'
 import type { Scheme } from './signature'
 import { bodiesOf, senderOf, signingOf } from './signing-settings'
-import { migrate } from './migrate'
 
 const SCHEME_NAMES: Readonly<Record<Scheme, string>> = { ed25519: 'Ed25519', secp256k1: 'secp256k1', p256: 'P-256', hmac: 'HMAC-SHA256' }
 const MEDIA_TYPES: Readonly<Record<BodyForm, string>> = {
@@ -24,15 +24,15 @@ const customSender = { sender: ['own'] }
 const withSecret = [{ sender: SENDER_IDS }, { auth: ['hmac'] }]
 
 export default defineBrick({
-    id: 'webhook',
-    version: 2,
-    kind: 'trigger',
-    title: 'Webhook',
-    summary: 'Starts a run when a signed HTTP request arrives, and outputs its payload.',
-    keywords: ['http', 'post', 'call', 'callback', 'endpoint', 'hmac', 'github', 'stripe', 'alchemy', 'shopify', 'tradingview', 'http in'],
-    icon: 'webhook',
-    needs: [],
-    config: webhookConfig,
+  id: 'webhook',
+  version: 2,
+  kind: 'trigger',
+  title: 'Webhook',
+  summary: 'Starts a run when a signed HTTP request arrives, and outputs its payload.',
+  keywords: ['http', 'post', 'call', 'callback', 'endpoint', 'hmac', 'github', 'stripe', 'alchemy', 'shopify', 'tradingview', 'http in'],
+  icon: 'webhook',
+  needs: [],
+  config: webhookConfig,
   settingConditions: {
     auth: customSender,
     publicKey: { ...customSender, auth: ['ed25519', 'secp256k1', 'p256'] },
@@ -50,66 +50,66 @@ export default defineBrick({
     // The other senders do not sign a timestamp.
     windowMs: { sender: ['own', 'stripe', 'slack', 'standard'] },
   },
-    inputs: {},
-    outputs: ({ config }) => ({ run: 'signal', time: 'time', ...payloadTypes(config) }),
-    check: ({ config }) => checkSettings(config),
-    permissions: (config) => {
-      const secret = secretOf(config)
-      return secret === undefined ? {} : { gatewayTrust: true, secrets: [secret] }
-    },
-    data: { origins: () => ({ time: 'clock', payload: 'whole' }) },
-    migrate,
-    summaryPhrase: (config) => `when ${describeWebhook(config)} arrives`,
-    editor: {
-      autoWireHints: { aside: ['time'] },
-      document: { origin: 'sample', setting: 'sample', json: 'payload' },
-      subtitle: subtitleOf,
-      rows: rowsOf,
-    },
-    codes,
-    trigger: {
-      witness: (config) => (usesPublicKey(signingOf(config)) ? 'signed' : 'gateway'),
-      trustsGateway: (config) => config.trustGateway,
-      next: () => null,
-      input: () => null,
-      sample: (config, nowMs) => ({ body: config.sample, timestamp: String(nowMs), signature: '' }),
-      freshMs: 600_000,
-      delivery: {
-        maxBytes: (config) => config.maxBytes,
-        contentTypes: (config, headers) =>
-          isEndpointVerification(config, headers) ? undefined : bodiesOf(config).map((form) => MEDIA_TYPES[form]),
-        perMinute: (config) => config.perMinute,
-        secret: secretOf,
-        admit: admitMessage,
-        verify,
-        keyFormat: (config) => keyFormatOf(signingOf(config)),
-        identifiesWork: (config) => signingOf(config).repeats === 'id',
-        sentMs: (input) => timeOf(parseMessage(input).timestamp),
-        greet,
-        // Some senders accept only status 200, and Slack shows the response to a slash command to its users.
-        receipt: (config, { headers }) => ({
-          status: senderOf(config) ? 200 : 202,
-          empty: config.sender === 'slack' && headers['content-type']?.startsWith(MEDIA_TYPES.form) === true,
-        }),
-        example: exampleOf,
-        signSample: signSample,
-        sender(config) {
-          const sender = senderOf(config)
-          return (
-            sender && {
-              name: sender.title,
-              setup: sender.setup,
-              suffix: sender.signing.scheme === 'word' ? `?${SECRET_TOKEN_NAME}=WORD` : '',
-            }
-          )
-        },
+  inputs: {},
+  outputs: ({ config }) => ({ run: 'signal', time: 'time', ...payloadTypes(config) }),
+  check: ({ config }) => checkSettings(config),
+  permissions: (config) => {
+    const secret = secretOf(config)
+    return secret === undefined ? {} : { gatewayTrust: true, secrets: [secret] }
+  },
+  data: { origins: () => ({ time: 'clock', payload: 'whole' }) },
+  migrate,
+  summaryPhrase: (config) => `when ${describeWebhook(config)} arrives`,
+  editor: {
+    autoWireHints: { aside: ['time'] },
+    document: { origin: 'sample', setting: 'sample', json: 'payload' },
+    subtitle: subtitleOf,
+    rows: rowsOf,
+  },
+  codes,
+  trigger: {
+    witness: (config) => (usesPublicKey(signingOf(config)) ? 'signed' : 'gateway'),
+    trustsGateway: (config) => config.trustGateway,
+    next: () => null,
+    input: () => null,
+    sample: (config, nowMs) => ({ body: config.sample, timestamp: String(nowMs), signature: '' }),
+    freshMs: 600_000,
+    delivery: {
+      maxBytes: (config) => config.maxBytes,
+      contentTypes: (config, headers) =>
+        isEndpointVerification(config, headers) ? undefined : bodiesOf(config).map((form) => MEDIA_TYPES[form]),
+      perMinute: (config) => config.perMinute,
+      secret: secretOf,
+      admit: admitMessage,
+      verify,
+      keyFormat: (config) => keyFormatOf(signingOf(config)),
+      identifiesWork: (config) => signingOf(config).repeats === 'id',
+      sentMs: (input) => timeOf(parseMessage(input).timestamp),
+      greet,
+      // Some senders accept only status 200, and Slack shows the response to a slash command to its users.
+      receipt: (config, { headers }) => ({
+        status: senderOf(config) ? 200 : 202,
+        empty: config.sender === 'slack' && headers['content-type']?.startsWith(MEDIA_TYPES.form) === true,
+      }),
+      example: exampleOf,
+      signSample,
+      sender(config) {
+        const sender = senderOf(config)
+        return (
+          sender && {
+            name: sender.title,
+            setup: sender.setup,
+            suffix: sender.signing.scheme === 'word' ? `?${SECRET_TOKEN_NAME}=WORD` : '',
+          }
+        )
       },
     },
-    execute({ config, trigger }) {
-      const { body, timestamp } = parseMessage(trigger)
-      return { run: true, time: timeOf(timestamp), ...readPayload(config, readBody(bodiesOf(config), body)) }
-    },
-  })
+  },
+  execute({ config, trigger }) {
+    const { body, timestamp } = parseMessage(trigger)
+    return { run: true, time: timeOf(timestamp), ...readPayload(config, readBody(bodiesOf(config), body)) }
+  },
+})
 
 function describeWebhook(config: WebhookConfig): string {
   const sender = senderOf(config)

@@ -11,8 +11,6 @@ export interface StoredBrick {
   constants: Readonly<Record<string, string>>
   /** Whether an output of the brick has a wire. */
   isWired(output: string): boolean
-  /** Whether an input gets a value that a contract gave, with nothing but agreement in between. */
-  isFromContract(input: string): boolean
   /** Whether a schedule ever starts two runs less than `spanMs` apart. It is undefined without a schedule. */
   hasRunsWithin(spanMs: number): boolean | undefined
   /** Whether the workflow’s trigger watches a chain. It is undefined if the trigger is unknown. */

@@ -18,9 +18,7 @@ it.each<[string, Json, string]>([
 })
 
 it('refuses a Date that was made from seconds', () => {
-  expect(() => read([new Date(SECONDS).toISOString()], 'list<time>')).toThrow(
-    'at result[0] is 2030-01-01T00:00:00Z as Unix seconds',
-  )
+  expect(() => read([new Date(SECONDS).toISOString()], 'list<time>')).toThrow('at result[0] is 2030-01-01T00:00:00Z as Unix seconds')
 })
 
 it('takes milliseconds, zero and dates', () => {

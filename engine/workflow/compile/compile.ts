@@ -45,7 +45,7 @@ import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
 import { checkMigrations, migrateNodes } from './migrate-nodes'
 import { checkMissingOutput } from './missing-output'
-import { checkVersion, comesFromContract } from './newer-version'
+import { checkVersion } from './newer-version'
 import { type NodeView, viewOf } from './node-view'
 import { runOrder } from './order'
 import { placeNodes } from './parts'
@@ -158,8 +158,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     // The later checks name a brick by its title in their messages, so a named brick gets its name as the title.
     resolved.push(node.name === undefined ? result.resolved : { ...result.resolved, brick: { ...brick, title: node.name } })
     const isWired = (port: string) => [...incoming.values()].flat().some(({ from }) => from.node === id && from.port === port)
-    const isFromContract = (port: string) => comesFromContract(result.resolved.from[port], resolved)
-    const versionContext = { ...workflow, isWired, isFromContract, inputs: result.resolved.inputTypes, constants }
+    const versionContext = { ...workflow, isWired, inputs: result.resolved.inputTypes, constants }
     // The version of an inserted Constant follows from the brick that it feeds, which gets the warning.
     diagnostics.push(...result.diagnostics, ...(feeds.has(id) ? [] : checkVersion(result.resolved, versionContext, catalogue)))
   }

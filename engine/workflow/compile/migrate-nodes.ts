@@ -1,7 +1,7 @@
 import { type Brick, type InputTypes, type Migration, readSettings, type StoredBrick, type Verdict } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import type { Diagnostic } from '../graph/diagnostic'
-import { type Graph, type GraphNode, graphNodeSchema, type PortRef, type Wire } from '../graph/graph'
+import { type Graph, type GraphNode, graphNodeSchema, type Wire } from '../graph/graph'
 import { INPUT_VALUES } from '../graph/input-values'
 import { applyUpgrades } from '../graph/upgrade'
 import { type Catalogue, findBrick } from './catalogue'
@@ -24,7 +24,7 @@ export type NodeMigration = Verdict & {
 /** What a brick’s migration may know beside its settings. */
 type Wiring = Omit<StoredBrick, 'version' | 'settings'>
 
-const NO_WIRING: Wiring = { inputs: {}, constants: {}, isWired: () => false, isFromContract: () => false, hasRunsWithin: () => undefined }
+const NO_WIRING: Wiring = { inputs: {}, constants: {}, isWired: () => false, hasRunsWithin: () => undefined }
 
 /** Whether a node or step has an earlier version of a brick in the catalogue. */
 export const isOutdated = ({ brick, version }: Pick<GraphNode, 'brick' | 'version'>, catalogue: Catalogue): boolean =>
@@ -71,12 +71,6 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
   const types = new Map<string, string>()
   const trigger = running.nodes.find(({ id }) => bricks.get(id)?.kind === 'trigger')
 
-  function isFromContract(output: PortRef | undefined): boolean {
-    const brick = output && bricks.get(output.node)
-    if (!output || brick?.kind !== 'agree') return brick?.data?.givesContractValues === true
-    return isFromContract(incoming.get(output.node)?.find(({ to }) => to.port === 'value')?.from)
-  }
-
   for (const id of runOrder(running).order) {
     const [node, brick, stored, wires = []] = [nodes.get(id), bricks.get(id), outdated.get(id), incoming.get(id)]
     if (!node || !brick) continue
@@ -96,7 +90,6 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
         inputs: { ...inputs, ...Object.fromEntries(formerTypes) },
         constants: constantsAt(wires, nodes),
         isWired: (output) => running.wires.some(({ from }) => from.node === id && from.port === output),
-        isFromContract: (input) => isFromContract(wires.find(({ to }) => to.port === input)?.from),
         hasRunsWithin: (spanMs) => trigger && schedulesRunsWithin(bricks.get(trigger.id), trigger.config, spanMs),
         isChainTriggered: trigger && bricks.get(trigger.id)?.trigger?.watch !== undefined,
       })

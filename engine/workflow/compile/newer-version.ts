@@ -1,18 +1,8 @@
 import { type Brick, expectsReaderChecks } from '../../../bricks/kit'
 import type { VersionContext } from '../../../bricks/kit/brick'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
-import { type GraphNode, graphNodeSchema, type PortRef } from '../graph/graph'
+import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
-
-type WiredNode = { node: GraphNode; brick: Brick; from: Readonly<Record<string, PortRef>> }
-
-/** Whether an output has a value that a contract gave, with nothing but agreement in between. `nodes` are in run order. */
-export function comesFromContract(output: PortRef | undefined, nodes: readonly WiredNode[]): boolean {
-  const at = nodes.findIndex(({ node }) => node.id === output?.node)
-  const source = nodes[at]
-  if (source?.brick.kind === 'agree') return comesFromContract(source.from.value, nodes.slice(0, at))
-  return source?.brick.data?.givesContractValues === true
-}
 
 /** Warns if a newer version of the brick would behave differently with these settings, and offers the upgrade. */
 export function checkVersion(

@@ -49,7 +49,7 @@ export function findMisreadConstants(stored: Graph, graph: Graph, catalogue: Cat
     const isInserted = [constant, constant.replace(/-\d+$/, '')].includes(constantIdOf(node.id, port))
     const spec = isInserted ? portsOf(brick, node.config)[port] : undefined
     const misreading = spec && misreadingOf({ node, port, spec, raw })
-    if (!misreading?.type || misreading.type !== type) return []
+    if (!spec || !misreading?.type || misreading.type !== type) return []
     const { change, ...input } = misreading
     // A brick that writes times in milliseconds undid the mistake.
     const times = node.config.timeUnit === 'ms' ? timesIn(misreading.type, raw) : undefined

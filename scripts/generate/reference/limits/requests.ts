@@ -142,12 +142,12 @@ export const requestLimits: LimitTables = {
   'Trigger and webhook limits': [
     [
       'webhook body',
-      `${bytes(webhookConfig.webhookConfigV1.shape.maxBytes.parse(undefined))} by default, up to ${bytes(maxOf(webhookConfig.webhookConfigV1.shape.maxBytes))}`,
+      `${bytes(webhookConfig.webhookConfig.shape.maxBytes.parse(undefined))} by default, up to ${bytes(maxOf(webhookConfig.webhookConfig.shape.maxBytes))}`,
       '413 `message_too_large`',
     ],
     [
       'valid webhook messages per minute, per deployment',
-      `${count(webhookConfig.webhookConfigV1.shape.perMinute.parse(undefined))} by default, up to ${count(maxOf(webhookConfig.webhookConfigV1.shape.perMinute))}`,
+      `${count(webhookConfig.webhookConfig.shape.perMinute.parse(undefined))} by default, up to ${count(maxOf(webhookConfig.webhookConfig.shape.perMinute))}`,
       '429 `too_many_messages`',
     ],
     [
