@@ -100,6 +100,11 @@ describe('an input’s value that is not text', () => {
       [wire('trigger.run', 'guard.run')],
     )
 
+  it('needs a confirmation where an earlier version ignored it', () => {
+    expect(diagnosticsOf(guard(2))).toContainEqual(CHANGED)
+    expect(constantOf(upgraded(guard(2)), 'guard')?.right).toBe('3000')
+  })
+
   it('is used', () => {
     expect(constantOf(guard(newestVersion('condition')), 'guard')?.right).toBe('3000')
     expect(constantOf(call(WRITE, 'uint256[]', [5000, '3000']))?.value).toBe('["5000","3000"]')
