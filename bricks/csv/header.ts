@@ -82,7 +82,7 @@ export function findColumn(header: Header, name: string): number {
       'column_missing',
       `There is no column “${name}”. The header has ${quoteList(columns)}.${describeNearest(name, columns)}`,
       {
-        // The message is released, so only the remedy can say that there is no header at all.
+        // The remedy says if there is no header at all.
         remedy:
           columns.length === 0
             ? 'The file is empty, or its header row is. Open the source’s URL in a browser, and check “Header row”.'

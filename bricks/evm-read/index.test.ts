@@ -199,7 +199,7 @@ it('passes a time as Unix seconds, and refuses the decimals of an amount on it, 
   expect(await calldataOf({ ...config, decimalsOf: { x: 3 } }, { x: 1_893_456_000_000 })).toBe(callOf('uint256', 1_893_456_000_000n))
   await expect(calldataOf(config, { x: 1_893_456_000 })).rejects.toMatchObject({ code: 'time_unit' })
   const scaled = parse({ ...config, decimalsOf: { x: 6 } })
-  const workflow = { inputs: { x: parseType('time') }, expectsReaderChecks: false }
+  const workflow = { inputs: { x: parseType('time') } }
   expect(evmRead.check?.({ config: scaled, ...workflow })).toMatchObject([{ code: 'time_unit', fix: { value: { x: 0 } } }])
   expect(version4.replaced.misreads(scaled, workflow)).toContain('as 1893456000000000 and not as 1893456000')
   expect(version4.replaced.misreads(parse(config), workflow)).toBeUndefined()
@@ -207,7 +207,7 @@ it('passes a time as Unix seconds, and refuses the decimals of an amount on it, 
 
 it('says where version 4 passes another value than was typed, or an address with a wrong checksum', () => {
   const configOf = (type: string, x: string) => parse({ function: `f(${type} x) returns (bool)`, args: { x } })
-  const workflow = { expectsReaderChecks: false }
+  const workflow = {}
   const mistyped = configOf('address', '0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB49')
   expect(version4.replaced.misreads(configOf('string[]', '[1e3]'), workflow)).toContain('["1000"] as “x”, although ["1e3"]')
   expect(version4.replaced.misreads(configOf('uint256[]', '[1e3, "2.0"]'), workflow)).toBeUndefined()

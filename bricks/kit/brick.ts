@@ -4,7 +4,7 @@ import type { ConfigIssue } from './definition/config-issue'
 import type { DataTraits } from './definition/data'
 import type { EditorHints } from './definition/editor'
 import type { EffectSpec } from './definition/effect'
-import type { ExecuteContext, WorkflowFacts } from './definition/execute'
+import type { ExecuteContext } from './definition/execute'
 import type { FlowTraits } from './definition/flow'
 import type { Migrate } from './definition/migration'
 import type { Limits, Permissions } from './definition/permissions'
@@ -41,7 +41,7 @@ export interface CodeEntry {
 }
 
 /** What decides, beside its settings, whether an old version of a brick behaves differently in a workflow. */
-export interface VersionContext extends Pick<WorkflowFacts, 'expectsReaderChecks'> {
+export interface VersionContext {
   /** Whether a schedule ever starts two runs less than `spanMs` apart. */
   hasRunsWithin?(spanMs: number): boolean | undefined
   /** Whether an output of the brick has a wire. */

@@ -30,13 +30,12 @@ export function matchesHost(pattern: string, host: string): boolean {
 /** The fault for a redirect to a host that is not approved. */
 export const foreignRedirect = (from: string, to: string): Fault =>
   new Fault('http_redirect', `${from} redirects to ${to}, which this workflow may not reach.`, {
-    remedy:
-      'Use the redirect’s target URL directly. If that changes, approve its host under “Redirect hosts” in the newest version of HTTP fetch or Sources.',
+    remedy: 'Use the redirect’s target URL directly. If that changes, approve its host under “Redirect hosts” in HTTP fetch or Sources.',
   })
 
 /**
  * Returns the host or pattern to approve after a {@link foreignRedirect}, or undefined for any other fault. A recorded fault has no other
- * details, so this parses the message, which is frozen because released bricks throw it.
+ * details, so this parses the message.
  */
 export function hostToApprove({ code, message }: Pick<Fault, 'code' | 'message'>, approved: readonly string[] = []): string | undefined {
   const [, host = ''] = / redirects to (\S+), which this workflow may not reach\.$/.exec(message) ?? []

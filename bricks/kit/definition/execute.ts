@@ -34,8 +34,6 @@ export interface ItemFilter {
 
 /** What a brick may know about the workflow around it. It follows from the bundle alone. */
 export interface WorkflowFacts {
-  /** Whether the workflow has a setting or a source that came with the reader checks, so that its owner signed for them. */
-  expectsReaderChecks: boolean
   /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. A filter counts as a pick, and a sum behind it as `sums-some`. */
   itemUses: readonly (Exclude<ItemUse, 'passes' | 'filters'> | 'sums-some' | 'other')[]
   /** If a later brick pays the rows of that list: the fields that it reads. */

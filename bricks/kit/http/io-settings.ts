@@ -19,8 +19,7 @@ export interface IoDefaults {
 }
 
 /**
- * The timeout, retry, size and fallback settings shared by bricks with I/O. Spread them into the config after the brick’s own fields. Each
- * has a default, which would change the bundle ids of an existing brick, so make them optional when adding them to one.
+ * The timeout, retry, size and fallback settings shared by bricks with I/O. Spread them into the config after the brick’s own fields.
  *
  * - Send with `requestWithRetries(host.http, request, config)`, and give the request `config.timeoutMs` and `config.maxBytes`.
  * - Declare `limits: (config) => ioLimits(config, requests)`.
@@ -64,7 +63,7 @@ export const ioSettings = ({ timeoutMs = 5000, retries = 1, maxBytes = 262_144 }
     .meta({ title: 'Fallback value', widget: 'text', description: 'Must match the output’s type, such as 0 or {"a":1}.', advanced: true }),
 })
 
-/** The `onFailure` and `fallback` settings for bricks that predate them. They have no defaults, so existing bundle ids do not change. */
+/** The `onFailure` and `fallback` settings without defaults, so that a bundle holds them only if they are set. */
 export const failureSettings = () => {
   const { onFailure, fallback } = ioSettings()
   return {
@@ -104,9 +103,9 @@ export function ioLimits(
   return { requests: attempts, bytes: attempts * maxBytes, timeMs: inParallel ? perRequestMs : requests * perRequestMs }
 }
 
-/** How a brick version reads its `fallback`. Give {@link checkFallback} and {@link orFallback} the same options. */
+/** How a brick reads its `fallback`. Give {@link checkFallback} and {@link orFallback} the same options. */
 export interface FallbackOptions {
-  /** Set to read it with `readTypedText`, as new versions do. The versions up to release 0.5.0 take only the standard spelling. */
+  /** Set to read it with `readTypedText`. Otherwise it must have the standard spelling. */
   readsTypedText?: boolean
 }
 

@@ -1,13 +1,12 @@
-import { expectsReaderChecks, type WorkflowFacts } from '../../../bricks/kit'
+import type { WorkflowFacts } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 import { passesListOn, paymentFactsOf } from '../../workflow/compile/pay-list/payment-facts'
 
 type Plan = readonly (Omit<BundleStep, 'config'> & { config: Record<string, unknown> })[]
 
-/** Returns what a step’s brick may know about the plan around it. Results of released brick versions depend on it, so it must not change. */
+/** Returns what a step’s brick may know about the plan around it. */
 export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts => ({
-  expectsReaderChecks: expectsReaderChecks(plan),
   itemUses: itemUsesOf(id, plan, catalogue),
   ...paymentFactsOf(id, plan, catalogue),
 })

@@ -1,4 +1,4 @@
-import { describeNearest, expectsReaderChecks } from '../../../bricks/kit'
+import { describeNearest } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import { findDefinition } from '../graph/custom/definitions'
 import { expandGraph } from '../graph/custom/expand'
@@ -126,7 +126,6 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
   const guessed = new Set<string>()
   const resolved: ResolvedNode[] = []
   const workflow = {
-    expectsReaderChecks: expectsReaderChecks(graph.nodes),
     hasRunsWithin(spanMs: number) {
       // A schedule with an error cannot be sampled.
       const trigger = resolved.find(({ brick }) => brick.kind === 'trigger')

@@ -1,4 +1,4 @@
-import { type Brick, expectsReaderChecks } from '../../../bricks/kit'
+import type { Brick } from '../../../bricks/kit'
 import type { VersionContext } from '../../../bricks/kit/brick'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
@@ -15,12 +15,8 @@ export function checkVersion(
   const message = [misreading, brick.replaced.differs(config, node.config, workflow)].filter(Boolean).join(' ')
   const newest = message === '' ? undefined : newestBrick(catalogue, brick.id)
   if (!newest) return []
-  const changesReaders = !workflow.expectsReaderChecks && expectsReaderChecks([{ brick: newest.id, version: newest.version, config: {} }])
-  const advice = changesReaders
-    ? ' Upgrade any CSV, XML or JSON select brick with it, because they then leave out or refuse more totals.'
-    : ''
   const code = misreading === undefined ? 'newer_version' : 'value_misread'
-  const warning = { severity: 'warning', code, node: node.id, message: message + advice } as const
+  const warning = { severity: 'warning', code, node: node.id, message } as const
   const fix = upgradeFix(node, brick, newest, workflow)
   const asked = brick.replaced.ask?.(config, node.config, workflow)
   if (!asked) return [{ ...warning, fix }]

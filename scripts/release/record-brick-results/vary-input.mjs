@@ -11,8 +11,8 @@ import { pick, varyValue } from './vary-value.mjs'
 const OPTIONAL_CONTEXT = [
   { nowMs: EXECUTE_DEFAULTS.nowMs },
   { offChain: true },
-  { workflow: { expectsReaderChecks: false, combinesItems: true } },
-  { workflow: { expectsReaderChecks: true, combinesItems: false } },
+  { workflow: { itemUses: ['sums'] } },
+  { workflow: { itemUses: ['picks'] } },
 ]
 
 /** Lists each setting’s options, limits and default. @param {import('../../../bricks/kit').Brick} brick @returns {[string, unknown][]} */

@@ -1,4 +1,4 @@
-import { describeRelease, expectsReaderChecks, PAST_RELEASES, withRulesOf } from '../../../../bricks/kit'
+import { describeRelease, PAST_RELEASES, withRulesOf } from '../../../../bricks/kit'
 import { onOlderHost } from '../../../../bricks/kit/releases/on-older-host'
 import { OLDER_HOSTS } from '../../../../bricks/kit/standards/older-hosts'
 import type { Bundle } from '../../../workflow/bundle/bundle'
@@ -16,9 +16,7 @@ export interface PastRules {
 /** Returns the rules of the past releases that could run a bundle and may have given it other results: newest first, then on older hosts. */
 export function pastRulesOf({ content: { plan } }: Bundle, catalogue: Catalogue): PastRules[] {
   const used = new Set(plan.steps.map(({ brick, version }) => findBrick(catalogue, brick, version)))
-  const releases = (expectsReaderChecks(plan.steps) ? PAST_RELEASES.slice(0, 1) : PAST_RELEASES).filter((_, at) =>
-    plan.steps.every(({ brick, version }) => version <= (PAST_VERSIONS[brick]?.[at] ?? 0)),
-  )
+  const releases = PAST_RELEASES.filter((_, at) => plan.steps.every(({ brick, version }) => version <= (PAST_VERSIONS[brick]?.[at] ?? 0)))
   const ofReleases = releases.flatMap((release) => {
     const changed = [...catalogue].flatMap(([key, brick]) => {
       const past = used.has(brick) ? withRulesOf(release, brick) : brick
