@@ -12,10 +12,11 @@ export const migrate: Migrate = (stored) => {
   const former = attempt(() => readValueWithAccounts(type, text, 0))
   if (former instanceof Error) return { verdict: 'same', settings }
 
-  const givesFormerValue = (spelling: string) => {
-    const value = attempt(() => readTypedText(type, spelling))
-    return !(value instanceof Error) && serializeValue(value) === serializeValue(former)
-  }
+  const standard = attempt(() => writeStandardText(type, former))
+  // JSON with a number of more than 400 digits has no standard spelling, and is read as it was.
+  if (standard instanceof Error) return { verdict: 'same', settings }
+  const givesFormerValue = (spelling: string) =>
+    attempt(() => serializeValue(readTypedText(type, spelling)) === serializeValue(former)) === true
   if (givesFormerValue(text)) return { verdict: 'same', settings }
 
   const seconds = describeSecondsIn(type, former, 'the value')
@@ -23,7 +24,6 @@ export const migrate: Migrate = (stored) => {
   const refusal = attempt(() => readTypedText(type, text))
   if (refusal instanceof Fault && refusal.code === 'address_checksum')
     return { verdict: 'reinterpreted', change: `Addresses are now verified: ${refusal.message}`, settings }
-  const standard = writeStandardText(type, former)
   if (givesFormerValue(standard)) return { verdict: 'same', settings: { ...settings, value: standard } }
   return { verdict: 'reinterpreted', change: 'Its text no longer gives the same value.', settings }
 }

@@ -10,6 +10,7 @@ it.each<[number, Record<string, unknown>, Record<string, string>, string]>([
   [2, withDefault('0.5'), { value: 'decimal' }, 'same'],
   [2, withDefault('MKR'), { value: 'text' }, 'same'],
   [1, withDefault('MKR'), { value: 'text' }, 'corrected'],
+  [1, withDefault('0xAb5801a7d398351b8be11c439e05c5b3259aec9b'), { value: 'address(evm)' }, 'corrected'],
   [2, { as: 'time', table: { k: '1893456000' } }, { value: 'text' }, 'reinterpreted'],
   [2, { as: 'text' }, { value: 'text', table: 'json' }, 'corrected'],
   [2, { as: 'decimal' }, { value: 'text', table: 'json' }, 'same'],

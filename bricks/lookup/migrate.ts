@@ -15,9 +15,11 @@ export const migrate: Migrate = (stored) => {
   if (!config) return { verdict: 'same', settings }
   const seconds = findSeconds(config, stored)
   if (seconds) return { ...seconds, settings }
-  if (inputs.table && config.as === 'text') return { verdict: 'corrected', change: PLAIN_DIGITS, settings }
+  // An empty table is of no use unless one is wired, even if the wire’s type is not known.
+  const hasWiredTable = inputs.table !== undefined || Object.keys(config.table).length === 0
+  if (hasWiredTable && config.as === 'text') return { verdict: 'corrected', change: PLAIN_DIGITS, settings }
   // Without a default, a key that is newly found used to fail the run.
-  const isCorrected = config.missing === 'default' && !findsSameKeys(config, stored)
+  const isCorrected = config.missing === 'default' && !findsSameKeys(config, stored, hasWiredTable)
   return isCorrected ? { verdict: 'corrected', change: SPELLINGS, settings } : { verdict: 'same', settings }
 }
 
@@ -31,10 +33,13 @@ function findSeconds({ table, as, missing, otherwise }: LookupConfig, { inputs }
   return verdicts.find(Boolean)
 }
 
-function findsSameKeys({ table, ss58 }: LookupConfig, { version, inputs }: StoredBrick): boolean {
+function findsSameKeys({ table, ss58 }: LookupConfig, { version, inputs }: StoredBrick, hasWiredTable: boolean): boolean {
   const kind = withoutOption(inputs.value)?.kind
   if (kind === 'text') return version > 1 || ss58 === true
-  if (inputs.table) return false
+  if (hasWiredTable) return false
+  // An address is found in any letter case, even under a key whose checksum is wrong.
+  const hasUpperCaseHex = Object.keys(table).some((key) => /0x/i.test(key) && key !== key.toLowerCase())
+  if (version === 1 && hasUpperCaseHex) return false
   const isNumeric = kind === 'decimal' || kind === 'price' || kind === 'time'
   // A word such as “other” is never found among numbers.
   const findsSameNumber = (key: string) => isDecimal(key) || !/\d/.test(key)

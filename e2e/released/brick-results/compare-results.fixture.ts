@@ -25,6 +25,8 @@ function describeDifference(recorded: Recorded, results: Stored[], isSameVersion
   const at = recorded.calls.findIndex((digest, call) => digest !== today.calls[call])
   if (at < 0) return isSameVersion && today.whole !== recorded.whole ? 'other request or fault' : undefined
   if (recorded.calls[at] === REFUSED) return today.calls[at] === undefined ? undefined : 'accepted'
+  // An agreement refuses with a result, and not with a fault.
+  if (!isSameVersion && results[at]?.returns?.ok === false) return 'refused with no agreement'
   if (today.calls[at] !== undefined && today.calls[at] !== REFUSED) return OTHER_VALUE
   return `refused with ${results[at]?.throws?.of?.code ?? (results[at]?.throws ? 'an internal error' : 'bad_config')}`
 }
