@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { readSettings } from '@/bricks/kit'
-import { catalogueOf, emptyGraph, findBrick, type Graph, graphSchema, type Wire } from '@/engine/core'
+import { catalogueOf, emptyGraph, findBrick, type Graph, graphSchema, migrateGraph, type Wire } from '@/engine/core'
 import { compileGraph } from '../state/compiled'
 import { summariseGraph } from './summary'
 
@@ -14,12 +14,13 @@ const at = (text: string) => {
 /** A graph whose bricks are named after what they are. */
 const drawn = (...wires: [string, string][]): Graph => {
   const ids = [...new Set(wires.flat().map((end) => at(end).node))]
-  return {
+  const graph = {
     ...emptyGraph(),
     // Against the reading order, which is nobody’s business but the drawing’s.
     nodes: ids.map((id, index) => ({ id, brick: id, version: 1, config: {}, position: { x: -index * 300, y: 0 } })),
     wires: wires.map(([from, to]): Wire => ({ from: at(from), to: at(to) })),
   }
+  return migrateGraph(graph, catalogue)
 }
 const say = (graph: Graph) => summariseGraph(graph, catalogue, compileGraph(graph, catalogue), 7).join(' ')
 

@@ -6,7 +6,7 @@ import { compile } from './compile'
 import { catalogueOf } from './resolve'
 
 const catalogue = catalogueOf(bricks)
-const MARKETS = ['coinbase', 'kraken', 'bitstamp']
+const MARKETS = ['coinbase', 'kraken', 'bitstamp', 'gemini']
 type Config = Graph['nodes'][number]['config']
 type Nodes = Record<string, [string, Config?]>
 

@@ -29,7 +29,7 @@ function feed(config: GraphNode['config'], more: readonly (readonly [string, str
   const ids = [...new Set(wires.flatMap(({ from, to }) => [from.node, to.node]))]
   const settings: Record<string, GraphNode['config']> = {
     convert: config,
-    'price-oracle': { pair: 'ETH/USD', demo: true, sources: ['coinbase', 'kraken', 'bitstamp'] },
+    'price-oracle': { pair: 'ETH/USD', demo: true, sources: ['coinbase', 'kraken', 'bitstamp', 'gemini'] },
   }
   const nodes = ids.map((id) => ({ id, brick: id, version: 1, config: settings[id] ?? {}, position: { x: 0, y: 0 } }))
   return { ...emptyGraph(), nodes, wires }
