@@ -7,7 +7,7 @@ import {
   isHex,
   type PortValues,
   readDecimal,
-  toFixedPoint,
+  scaleToInteger,
   trimDecimal,
   type WireType,
 } from '../kit'
@@ -35,6 +35,10 @@ export function declaredTypes({ types }: AnswerConfig): AbiTypes | undefined {
   return { parameters, fields }
 }
 
+/** Returns the declared values of the response. Random words have none. @throws {Fault} `bad_types`. */
+export const declaredFields = (config: AnswerConfig): AbiTypes['fields'] =>
+  config.protocol === 'vrf' ? [] : (declaredTypes(config)?.fields ?? [])
+
 /** Returns the types of the response: the declared ones, or else the one that follows from the wire. */
 export const responseTypes = (config: AnswerConfig, inputTypes: InputTypes): AbiTypes =>
   declaredTypes(config) ?? readAbiTypes(`${solidityTypeOf(inputTypes.response)} response`)
@@ -56,8 +60,6 @@ export interface AnswerContext {
   config: AnswerConfig
   inputs: PortValues
   inputTypes: InputTypes
-  /** Scales a number to its integer. The default is that of version 1, which refuses the upper half of a `uint256`. */
-  scale?: typeof toFixedPoint
 }
 
 /** Encodes a Functions response as `Functions.encodeUint256` and `encodeString` do, or as `abi.encode` if types are set. @throws {Fault} */
@@ -77,17 +79,17 @@ export function encodeCallbackArguments(id: Hex, context: AnswerContext): Hex {
   return withinLimit(encodeAbiParameters([{ type: 'bytes32' }, ...types.parameters], [id, ...valuesOf(types, context)]))
 }
 
-const valuesOf = ({ fields }: AbiTypes, { config, inputs, inputTypes, scale }: AnswerContext) =>
+const valuesOf = ({ fields }: AbiTypes, { config, inputs, inputTypes }: AnswerContext) =>
   fields.map((field) => {
     const { name, shape } = field
     const value = Object.hasOwn(inputs, name) ? inputs[name] : undefined
     if (value === undefined) throw new Fault('input_missing', `No value arrived at “${name}”.`, { remedy: `Wire a value to ${name}.` })
-    return toPlain(name, shape, readWiredJson(field, inputTypes[name], value), integerRule(config, scale))
+    return toPlain(name, shape, readWiredJson(field, inputTypes[name], value), integerRule(config))
   })
 
 /** Times become Unix seconds. Numbers are scaled by their decimals, and must be integers if they have none. */
 export const integerRule =
-  (config: AnswerConfig, scale = toFixedPoint): IntegerRule =>
+  (config: AnswerConfig): IntegerRule =>
   (where, value) => {
     if (typeof value === 'number') return timeToInteger(value)
     const amount = amountOf(value)
@@ -100,7 +102,7 @@ export const integerRule =
       })
     const loss = refuseLoss(amount, decimals ?? 0, `“${where}”`)
     if (loss) throw loss
-    return scale(amount, decimals ?? 0)
+    return scaleToInteger(amount, decimals ?? 0)
   }
 
 function withinLimit(response: Hex): Hex {

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { rangeOf } from '../kit/abi/values'
-import { badFilter, type FilteredField, type Literal, type LiteralReader } from './literal'
+import { badFilter, type FilteredField, type Literal, readLiteral } from './literal'
 
 /** The filter condition on one field. */
 export interface Condition {
@@ -19,11 +19,11 @@ const COMPARE: Readonly<Record<string, (value: Literal, bound: Literal) => boole
 }
 
 /** Reads `a`, `a, b`, `!= a, b`, and for numbers `>= a` and `a..b`. Except on texts, `and` and `or` join them. @throws {Fault} `bad_filter`. */
-export function readCondition(field: FilteredField, text: string, reader: LiteralReader): Condition {
-  if (field.type === 'string') return readTerm(field, text, reader)
+export function readCondition(field: FilteredField, text: string): Condition {
+  if (field.type === 'string') return readTerm(field, text)
   if (rangeOf(field.type) && /\d,\d/.test(text))
     throw badFilter(field, `“${text}” is ambiguous; write 1000 or 0.5 for one number, or put a space after each comma for several`)
-  return anyOf(text.split(/\sor\s/i).map((choice) => allOf(choice.split(/\sand\s/i).map((term) => readTerm(field, term, reader)))))
+  return anyOf(text.split(/\sor\s/i).map((choice) => allOf(choice.split(/\sand\s/i).map((term) => readTerm(field, term)))))
 }
 
 const anyOf = (all: readonly Condition[]): Condition => ({
@@ -38,7 +38,7 @@ const allOf = (all: readonly Condition[]): Condition => ({
   isExactSet: all.length === 1 && all.every(({ isExactSet }) => isExactSet),
 })
 
-function readTerm(field: FilteredField, text: string, reader: LiteralReader): Condition {
+function readTerm(field: FilteredField, text: string): Condition {
   const [, sign = '', rest = ''] = /^([<>=]=?|!=)?\s*(.*)$/s.exec(text.trim()) ?? []
   if (rest === '') throw badFilter(field, 'a value is missing')
   const isNumber = rangeOf(field.type) !== undefined
@@ -46,23 +46,21 @@ function readTerm(field: FilteredField, text: string, reader: LiteralReader): Co
   if (compare) {
     if (!isNumber) throw badFilter(field, `${sign} compares numbers, but the field’s type is ${field.type}`)
     if (rest.includes(',')) throw badFilter(field, 'join comparisons with “and” or “or”, not with a comma')
-    const bound = reader.read(field, rest)
+    const bound = readLiteral(field, rest)
     return { holds: (value) => compare(value, bound), named: [bound], isExactSet: false }
   }
   const listed = anyOf(
-    itemsOf(field, rest).map((item) =>
-      isNumber && item.includes('..') ? readRange(field, item, reader) : equalTo(reader.read(field, item)),
-    ),
+    itemsOf(field, rest).map((item) => (isNumber && item.includes('..') ? readRange(field, item) : equalTo(readLiteral(field, item)))),
   )
   return sign === '!=' ? { holds: (value) => !listed.holds(value), named: listed.named, isExactSet: false } : listed
 }
 
 const equalTo = (wanted: Literal): Condition => ({ holds: (value) => value === wanted, named: [wanted], isExactSet: true })
 
-function readRange(field: FilteredField, text: string, reader: LiteralReader): Condition {
+function readRange(field: FilteredField, text: string): Condition {
   const at = text.indexOf('..')
-  const from = reader.read(field, text.slice(0, at).trim())
-  const to = reader.read(field, text.slice(at + 2).trim())
+  const from = readLiteral(field, text.slice(0, at).trim())
+  const to = readLiteral(field, text.slice(at + 2).trim())
   if (text.includes('...')) throw badFilter(field, `${text} is ambiguous; write a range with two dots, as in 0..5 or 0..0.5`)
   if (from > to) throw badFilter(field, `${text} must begin with the smaller number`)
   return { holds: (value) => value >= from && value <= to, named: [from, to], isExactSet: false }

@@ -2,9 +2,10 @@ import * as z from 'zod'
 import { evmAddressSetting } from '../kit'
 import { backfillSetting, paceSettings, watchedChainSetting } from '../kit/watch/settings'
 
-/** Settings of the Chain event brick. */
-export const chainEventConfig = z.object({
-  chain: watchedChainSetting(),
+const MAX_ROWS = 20
+
+/** The settings that say which event is watched, and how it is read. */
+const eventSettings = {
   contract: evmAddressSetting().default('').meta({ title: 'Contract', widget: 'contract', placeholder: '0x…' }),
   event: z.string().max(2000).default('Transfer(address indexed from, address indexed to, uint256 value)').meta({
     title: 'Event',
@@ -27,12 +28,9 @@ export const chainEventConfig = z.object({
     .record(z.string(), z.int().min(0).max(77))
     .default({})
     .meta({ title: 'Decimals by name', widget: 'map', description: 'Overrides “Decimals” per field.', advanced: true }),
-  ...paceSettings(),
-  backfillMs: backfillSetting(6 * 3_600_000),
-})
+}
 
-const MAX_ROWS = 20
-const { contract, where, decimals, decimalsOf } = chainEventConfig.shape
+const { contract, where, decimals, decimalsOf } = eventSettings
 
 /** One row of “More events”: some events of one contract, which share a filter and decimals. */
 const eventRow = z.object({
@@ -53,16 +51,20 @@ const eventRow = z.object({
 })
 
 /** The setting has no default, so that a trigger without it keeps its bundle id. */
-export const moreEventsSetting = z
+const moreEvents = z
   .array(eventRow)
   .max(MAX_ROWS, `A trigger takes at most ${MAX_ROWS} rows. List a contract’s events in one row, or use a second workflow.`)
   .optional()
   .meta({ title: 'More events', widget: 'list', description: 'Further events of this contract or of others on the same chain.' })
 
-export type EventRow = z.output<typeof eventRow>
-
-/** The settings of version 3, which can watch several events. */
-export type SeveralEventsConfig = ChainEventConfig & { moreEvents?: EventRow[] | undefined }
+/** Settings of the Chain event brick. */
+export const chainEventConfig = z.object({
+  chain: watchedChainSetting(),
+  ...eventSettings,
+  moreEvents,
+  ...paceSettings(),
+  backfillMs: backfillSetting(6 * 3_600_000),
+})
 
 /** Settings of the Chain event brick, with defaults applied. */
 export type ChainEventConfig = z.output<typeof chainEventConfig>

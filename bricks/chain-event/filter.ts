@@ -4,14 +4,14 @@ import type { NamedAbiParameter } from '../kit/abi/signature'
 import { arrayItemOf, type Decimals, isHashed, rangeOf, scaleOfField } from '../kit/abi/values'
 import { type Condition, readCondition } from './condition'
 import type { ChainEventConfig } from './config'
-import { badFilter, type FilteredField, type Literal, type LiteralReader } from './literal'
+import { badFilter, type FilteredField, type Literal } from './literal'
 import { layoutOf, readLog, topicOf, writeLog } from './log'
 
 /** The filter for the events that start a run, with a sample event that passes it. */
 export type Filter = Pick<EventWatch, 'topics' | 'passes'> & { sample(): Pick<SightedLog, 'topics' | 'data'> }
 
 /** @throws {Fault} `bad_signature`, `bad_filter`. */
-export function filterOf(config: ChainEventConfig & Decimals, reader: LiteralReader): Filter {
+export function filterOf(config: ChainEventConfig & Decimals): Filter {
   const event = layoutOf(config.event)
   const scaleOf = (field: NamedAbiParameter) => scaleOfField(field, config)
   const fields = pathsOf(event.inputs)
@@ -21,7 +21,7 @@ export function filterOf(config: ChainEventConfig & Decimals, reader: LiteralRea
     if (arrayItemOf(named) || named.type === 'tuple')
       throw badFilter(named, 'a list or an indexed struct cannot be filtered here; use a Condition after the trigger')
     const field = { ...named, scale: scaleOf(named) }
-    const condition = readCondition(field, text, reader)
+    const condition = readCondition(field, text)
     return { field, condition, example: exampleOf(field, condition) }
   })
   const ruleOn = (path: string) => rules.find(({ field }) => field.path === path)

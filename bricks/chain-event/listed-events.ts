@@ -1,12 +1,11 @@
 import { type ConfigIssue, checkEvmAddress, type EventSource, Fault, type Hex } from '../kit'
-import { amountScales, integerFields } from '../kit/abi/amount-fields'
+import { integerFields } from '../kit/abi/amount-fields'
 import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/display'
 import { looksLikeAmount } from '../kit/abi/token-amounts'
 import { type Decimals, decimalsFor, scaleOfField } from '../kit/abi/values'
-import type { ChainEventConfig, SeveralEventsConfig } from './config'
-import { checkFields } from './definition'
+import type { ChainEventConfig } from './config'
+import { checkFields, scaled } from './fields'
 import { filterOf } from './filter'
-import type { LiteralReader } from './literal'
 import { type EventLayout, layoutOf } from './log'
 import { formatParameters, readSignatures } from './read-signatures'
 
@@ -27,11 +26,10 @@ export interface ListedEvent extends EventSource {
 
 type Listed = [ListedEvent, ...ListedEvent[]]
 
-const scaled = (config: ChainEventConfig) => ({ ...config, ...amountScales(layoutOf(config.event).inputs, config) })
 const lowerAddress = (address: string): Hex => `0x${address.slice(2).toLowerCase()}`
 
 /** Returns each event of a row as the settings of a trigger of its own. @throws {Fault} as `readSignatures`. */
-function configsOfRow({ moreEvents, ...own }: SeveralEventsConfig, at: number): ChainEventConfig[] {
+function configsOfRow({ moreEvents, ...own }: ChainEventConfig, at: number): ChainEventConfig[] {
   const row = moreEvents?.[at]
   if (!row) return []
   const contract = row.contract || own.contract
@@ -41,38 +39,38 @@ function configsOfRow({ moreEvents, ...own }: SeveralEventsConfig, at: number): 
   return readSignatures(row.events).map((event) => ({ ...own, ...scales, contract, event, where: row.where }))
 }
 
-function toListed(settings: ChainEventConfig, reader: LiteralReader, row?: number): ListedEvent {
+function toListed(settings: ChainEventConfig, row?: number): ListedEvent {
   const config = scaled(settings)
   const layout = layoutOf(config.event)
   const address = lowerAddress(config.contract)
   const signature = `${layout.name}(${formatParameters(layout.inputs)})`
-  const { topics, passes } = filterOf(config, reader)
+  const { topics, passes } = filterOf(config)
   return { row, layout, signature, config, address, topics, passes, label: `${layout.name} of ${shortenAbiAddress(config.contract)}` }
 }
 
-const cache = new WeakMap<SeveralEventsConfig, { reader: LiteralReader; listed: Listed }>()
+const cache = new WeakMap<ChainEventConfig, Listed>()
 
 /** Lists the events that a trigger watches, its own first. @throws {Fault} for settings that do not compile. */
-export function listedEventsOf(config: SeveralEventsConfig, reader: LiteralReader): Listed {
+export function listedEventsOf(config: ChainEventConfig): Listed {
   const cached = cache.get(config)
-  if (cached?.reader === reader) return cached.listed
+  if (cached) return cached
   const listed: Listed = [
-    toListed(config, reader),
-    ...(config.moreEvents ?? []).flatMap((_, at) => configsOfRow(config, at).map((one) => toListed(one, reader, at))),
+    toListed(config),
+    ...(config.moreEvents ?? []).flatMap((_, at) => configsOfRow(config, at).map((one) => toListed(one, at))),
   ]
-  cache.set(config, { reader, listed })
+  cache.set(config, listed)
   return listed
 }
 
 /** Like {@link listedEventsOf}, for display: settings that do not compile yet have no events. */
-export function listedEventsIfValid(config: SeveralEventsConfig, reader: LiteralReader): Listed | undefined {
-  return issuesThrownBy('moreEvents', () => listedEventsOf(config, reader)).length === 0 ? listedEventsOf(config, reader) : undefined
+export function listedEventsIfValid(config: ChainEventConfig): Listed | undefined {
+  return issuesThrownBy('moreEvents', () => listedEventsOf(config)).length === 0 ? listedEventsOf(config) : undefined
 }
 
 /** Checks the rows of “More events”. */
-export function checkMoreEvents(config: SeveralEventsConfig, reader: LiteralReader): ConfigIssue[] {
-  const issues = (config.moreEvents ?? []).flatMap((_, at) => checkRow(config, at, reader))
-  const listed = listedEventsIfValid(config, reader)
+export function checkMoreEvents(config: ChainEventConfig): ConfigIssue[] {
+  const issues = (config.moreEvents ?? []).flatMap((_, at) => checkRow(config, at))
+  const listed = listedEventsIfValid(config)
   if (!listed) return issues
   if (listed.length <= MAX_EVENTS)
     return [...issues, ...checkRepeats(listed), ...listed.flatMap((event) => checkSharedDecimals(config, event, listed))]
@@ -80,7 +78,7 @@ export function checkMoreEvents(config: SeveralEventsConfig, reader: LiteralRead
   return [...issues, { code: 'too_many_events', path: 'moreEvents', message }]
 }
 
-function checkRow(config: SeveralEventsConfig, at: number, reader: LiteralReader): ConfigIssue[] {
+function checkRow(config: ChainEventConfig, at: number): ConfigIssue[] {
   const { contract = '', decimalsOf = {} } = config.moreEvents?.[at] ?? {}
   const pathOf = (name: string) => `moreEvents.${at}.${name === 'event' ? 'events' : name}`
   const issues = checkEvmAddress(pathOf('contract'), contract, { needed: false })
@@ -88,7 +86,7 @@ function checkRow(config: SeveralEventsConfig, at: number, reader: LiteralReader
     const configs = configsOfRow(config, at)
     // A name under “Decimals by name” need not be in every event of the row.
     for (const one of configs)
-      for (const { path = 'event', code, message, ...issue } of checkFields(one, scaled, reader))
+      for (const { path = 'event', code, message, ...issue } of checkFields(one))
         if (code !== 'unknown_parameter')
           issues.push({ ...issue, code, path: pathOf(path), message: `${signatureName(one.event)}: ${message}` })
     if (issues.some(({ severity }) => severity !== 'warning')) return issues
@@ -103,7 +101,7 @@ function checkRow(config: SeveralEventsConfig, at: number, reader: LiteralReader
 }
 
 /** Decimals that were chosen for another event would also scale a count, such as the threshold of a Safe. */
-function checkSharedDecimals({ moreEvents }: SeveralEventsConfig, { row: at, layout, config }: ListedEvent, listed: Listed): ConfigIssue[] {
+function checkSharedDecimals({ moreEvents }: ChainEventConfig, { row: at, layout, config }: ListedEvent, listed: Listed): ConfigIssue[] {
   const row = at === undefined ? undefined : moreEvents?.[at]
   if (!row || (row.decimals !== undefined && listed.filter((one) => one.row === at).length === 1)) return []
   const path = `moreEvents.${at}.decimalsOf`

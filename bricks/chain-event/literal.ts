@@ -1,5 +1,5 @@
 import { keccak256, stringToBytes } from 'viem'
-import { type ConfigIssue, Fault, isHex, readDecimal, rescale, type Value } from '../kit'
+import { Fault, isHex, readDecimal, rescale, type Value } from '../kit'
 import { shapeOfParameter } from '../kit/abi/arguments'
 import { encodeShortText } from '../kit/abi/short-text'
 import type { NamedAbiParameter } from '../kit/abi/signature'
@@ -7,7 +7,6 @@ import { rangeOf } from '../kit/abi/values'
 import { readTypedText } from '../kit/typed-text'
 import { readElement } from '../kit/typed-text/read'
 import { parseLeaf } from '../kit/typed-text/syntax'
-import type { ChainEventConfig } from './config'
 
 /** A value as a log stores it: numbers as scaled integers, hex in lower case, and indexed text as its hash. */
 export type Literal = bigint | boolean | string
@@ -19,31 +18,21 @@ export type FilteredField = NamedAbiParameter & { path: string; scale: number }
 export const badFilter = ({ path }: { path: string }, why: string): Fault =>
   new Fault('bad_filter', `The filter on “${path}”: ${why}.`, { remedy: 'Correct or remove it under “Filter”.' })
 
-/** How a version of the brick reads the single values in a filter. */
-export interface LiteralReader {
-  /** @throws {Fault} `bad_filter`. */
-  read(field: FilteredField, text: string): Literal
-  /** Warns of values that `read` accepts, although they are probably mistakes. */
-  warn?(config: ChainEventConfig): ConfigIssue[]
-}
-
-/** Reads each value as typed text, by its field’s type. */
-export const literalReader: LiteralReader = {
-  read(field, text) {
-    const { type, indexed, scale } = field
-    const value = readQuotedText(field, text) ?? readByType(field, text)
-    if (typeof value === 'boolean') return value
-    const written = String(value)
-    if (indexed && type === 'string') return keccak256(stringToBytes(written))
-    if (indexed && type === 'bytes' && isHex(written)) return keccak256(written)
-    const range = rangeOf(type)
-    if (!range) return written
-    const exact = readDecimal(written)
-    if (exact.scale > scale) throw badFilter(field, `${text} has more than ${scale} decimals; set the field’s decimals under “Decimals”`)
-    const { coefficient } = rescale(exact, scale)
-    if (coefficient >= range.from && coefficient < range.below) return coefficient
-    throw badFilter(field, `${text} with ${scale} decimals does not fit ${type}`)
-  },
+/** Reads one value of a filter as typed text, by its field’s type. @throws {Fault} `bad_filter`. */
+export function readLiteral(field: FilteredField, text: string): Literal {
+  const { type, indexed, scale } = field
+  const value = readQuotedText(field, text) ?? readByType(field, text)
+  if (typeof value === 'boolean') return value
+  const written = String(value)
+  if (indexed && type === 'string') return keccak256(stringToBytes(written))
+  if (indexed && type === 'bytes' && isHex(written)) return keccak256(written)
+  const range = rangeOf(type)
+  if (!range) return written
+  const exact = readDecimal(written)
+  if (exact.scale > scale) throw badFilter(field, `${text} has more than ${scale} decimals; set the field’s decimals under “Decimals”`)
+  const { coefficient } = rescale(exact, scale)
+  if (coefficient >= range.from && coefficient < range.below) return coefficient
+  throw badFilter(field, `${text} with ${scale} decimals does not fit ${type}`)
 }
 
 /** In a filter, double quotes mark a text. A `bytes32` therefore takes `"123"` as three characters, while bare digits are refused. */

@@ -1,77 +1,42 @@
-import * as z from 'zod'
-import { type Brick, type BrickRow, Fault, readSighting, type Value } from '../kit'
+// With rows under “More events”, only the fields that all events have keep their ports, so that no brick is skipped because an event
+// lacks its input.
+
+import { type BrickRow, Fault, type PortValues, type SightedLog, type Value } from '../kit'
 import { shortenAbiAddress } from '../kit/abi/display'
 import { wireOf } from '../kit/abi/values'
 import { chainName } from '../kit/chains/chain-names'
 import { eventSourceOf } from '../kit/chains/event-sources'
 import type { TokenAmount } from '../kit/definition/token-amount'
-import { blockValues } from '../kit/watch/block'
-import { moreEventsSetting, type SeveralEventsConfig } from './config'
-import { amountsOf, type chainEventAt, whereOf } from './definition'
-import { checkMoreEvents, type ListedEvent, listedEventsIfValid, listedEventsOf } from './listed-events'
-import type { LiteralReader } from './literal'
-import { LOCATION_PORTS, layoutOf, readLog } from './log'
-
-type Config = SeveralEventsConfig
+import type { ChainEventConfig as Config } from './config'
+import { amountsOf, whereOf } from './fields'
+import { type ListedEvent, listedEventsIfValid, listedEventsOf } from './listed-events'
+import { layoutOf, readLog } from './log'
 
 /** The number of a contract’s events that a summary names. */
 const NAMED_EVENTS = 3
 
-const hasMore = ({ moreEvents = [] }: Config): boolean => moreEvents.length > 0
+/** Whether the trigger has rows under “More events”. */
+export const hasMore = ({ moreEvents = [] }: Config): boolean => moreEvents.length > 0
 
-/**
- * Adds the setting “More events” to the brick. Without rows it behaves as before. With rows, only the fields that all events have keep
- * their ports, so that no brick is skipped because an event lacks its input.
- */
-export function withMoreEvents(single: ReturnType<typeof chainEventAt>, reader: LiteralReader): Brick {
-  const { trigger, editor, source, outputs, execute } = single
-  if (!trigger?.watch || !execute || typeof outputs !== 'function') throw new TypeError('Chain event is incomplete.')
-  const { watch } = trigger
-  const { chain, contract, event, where, decimals, decimalsOf, ...rest } = single.config.shape
+/** Returns the outputs that describe whichever event has started the run. */
+export const portsOfSeveral = (config: Config): Record<string, string> => ({
+  ...identityPorts(config, ['text', 'address(evm)', 'json', 'text']),
+  ...sharedPortsOf(config),
+})
+
+/** Returns the values of {@link portsOfSeveral}. @throws {Fault} `bad_trigger`, `abi_mismatch`. */
+export function readListedEvent(config: Config, log: SightedLog): PortValues {
+  const [first, ...more] = listedEventsOf(config)
+  const listed = eventSourceOf<ListedEvent>({ ...first, more }, log)
+  if (!listed)
+    throw new Fault('bad_trigger', `The trigger does not list this event of ${log.address}.`, {
+      remedy: 'Choose another event, or add this one under “More events”.',
+    })
+  const fields = readLog(listed.layout, log, listed.config)
+  const shared = sharedPortsOf(config)
   return {
-    ...single,
-    keywords: [...(single.keywords ?? []), 'several events', 'multisig'],
-    config: z.object({ chain, contract, event, where, decimals, decimalsOf, moreEvents: moreEventsSetting, ...rest }),
-    outputs: (context: Parameters<typeof outputs>[0]) => (hasMore(context.config) ? outputsOf(context.config, reader) : outputs(context)),
-    check: (context: Parameters<typeof outputs>[0]) => [...(single.check?.(context) ?? []), ...checkMoreEvents(context.config, reader)],
-    source: {
-      ...source,
-      tokenAmounts: (config: Config, settings: Readonly<Record<string, unknown>>) =>
-        hasMore(config) ? amountsOfAll(config, settings, reader) : (source?.tokenAmounts?.(config, settings) ?? []),
-    },
-    summaryPhrase: (config: Config) => describe(config, reader) ?? single.summaryPhrase(config),
-    editor: {
-      ...editor,
-      subtitle: (config: Config) => `${editor?.subtitle?.(config)}${hasMore(config) ? ' and more' : ''}`,
-      rows: (config: Config) => [...(editor?.rows?.(config) ?? []), ...countRows(config, reader)],
-    },
-    trigger: {
-      ...trigger,
-      watch(config: Config) {
-        if (!hasMore(config)) return watch(config)
-        const [{ label }, ...more] = listedEventsOf(config, reader)
-        return { ...watch(config), label, more }
-      },
-    },
-    execute(context: Parameters<typeof execute>[0]) {
-      if (!hasMore(context.config)) return execute(context)
-      const { block, log } = readSighting('event', context.trigger)
-      const [first, ...more] = listedEventsOf(context.config, reader)
-      const listed = eventSourceOf<ListedEvent>({ ...first, more }, log)
-      if (!listed)
-        throw new Fault('bad_trigger', `The trigger does not list this event of ${log.address}.`, {
-          remedy: 'Choose another event, or add this one under “More events”.',
-        })
-      const fields = readLog(listed.layout, log, listed.config)
-      const shared = sharedPortsOf(context.config, reader)
-      return {
-        run: true,
-        ...identityPorts<Value>(context.config, [listed.layout.name, listed.address, fields, listed.signature]),
-        ...Object.fromEntries(Object.entries(fields).filter(([name]) => Object.hasOwn(shared, name))),
-        transaction: log.transaction,
-        ...blockValues(block),
-      }
-    },
+    ...identityPorts<Value>(config, [listed.layout.name, listed.address, fields, listed.signature]),
+    ...Object.fromEntries(Object.entries(fields).filter(([name]) => Object.hasOwn(shared, name))),
   }
 }
 
@@ -83,26 +48,19 @@ function identityPorts<T>(config: Config, [event, contract, args, signature]: [T
 }
 
 /** Returns the fields that every event has with the same wire type. While a row is invalid, those of the first event keep their wires. */
-function sharedPortsOf(config: Config, reader: LiteralReader): Record<string, string> {
-  const listed = listedEventsIfValid(config, reader) ?? []
+function sharedPortsOf(config: Config): Record<string, string> {
+  const listed = listedEventsIfValid(config) ?? []
   const ports = layoutOf(config.event).inputs.map((field): [string, string] => [field.name, wireOf(field)])
   return Object.fromEntries(
     ports.filter(([name, type]) => listed.every(({ layout }) => layout.inputs.some((one) => one.name === name && wireOf(one) === type))),
   )
 }
 
-const outputsOf = (config: Config, reader: LiteralReader) => ({
-  run: 'signal',
-  ...identityPorts(config, ['text', 'address(evm)', 'json', 'text']),
-  ...sharedPortsOf(config, reader),
-  ...LOCATION_PORTS,
-})
-
 /** Lists the token amounts of all events. Each is in the arguments, and also has its port if all events share it. */
-function amountsOfAll(config: Config, settings: Readonly<Record<string, unknown>>, reader: LiteralReader): TokenAmount[] {
-  const shared = sharedPortsOf(config, reader)
+export function amountsOfAll(config: Config, settings: Readonly<Record<string, unknown>>): TokenAmount[] {
+  const shared = sharedPortsOf(config)
   const [, , args = ''] = Object.keys(identityPorts(config, [0, 0, 0, 0]))
-  const listed = listedEventsIfValid(config, reader) ?? []
+  const listed = listedEventsIfValid(config) ?? []
   return listed.flatMap(({ config: own, row: at, address, layout, signature }, index, [first]) => {
     const isRepeat = listed.slice(0, index).some((one) => one.address === address && one.signature === signature)
     if (isRepeat && whereOf(own) === '') return []
@@ -122,8 +80,8 @@ function amountsOfAll(config: Config, settings: Readonly<Record<string, unknown>
 }
 
 /** Describes the events of each contract, or returns undefined unless there are several valid ones. */
-function describe(config: Config, reader: LiteralReader): string | undefined {
-  const listed = hasMore(config) ? listedEventsIfValid(config, reader) : undefined
+export function describeSeveral(config: Config): string | undefined {
+  const listed = hasMore(config) ? listedEventsIfValid(config) : undefined
   if (!listed) return undefined
   const clauses = [...new Set(listed.map(({ address }) => address))].map((address) => {
     const events = listed.filter((one) => one.address === address)
@@ -134,7 +92,8 @@ function describe(config: Config, reader: LiteralReader): string | undefined {
   return `when, on ${chainName(config.chain)}, ${clauses.join(', or ')}`
 }
 
-function countRows(config: Config, reader: LiteralReader): BrickRow[] {
-  const listed = hasMore(config) ? listedEventsIfValid(config, reader) : undefined
+/** Returns the card’s row with the number of events, if there are several valid ones. */
+export function countRows(config: Config): BrickRow[] {
+  const listed = hasMore(config) ? listedEventsIfValid(config) : undefined
   return listed ? [{ label: 'Events', value: String(new Set(listed.map(({ address, signature }) => address + signature)).size) }] : []
 }

@@ -1,5 +1,5 @@
 import { type ConfigIssue, checkEvmAddress, readDecimal } from '../kit'
-import type { ArgumentReader } from '../kit/abi/arguments'
+import { checkArguments } from '../kit/abi/arguments'
 import { issuesThrownBy } from '../kit/abi/display'
 import { readFunction } from '../kit/abi/signature'
 import type { ThresholdConfig } from './config'
@@ -7,7 +7,7 @@ import { describeComparison, thresholdSideOf } from './line'
 import { valueCodecOf } from './value-codec'
 
 /** Reports invalid settings of the chosen mode. */
-export function checkThreshold(config: ThresholdConfig, reader: ArgumentReader): ConfigIssue[] {
+export function checkThreshold(config: ThresholdConfig): ConfigIssue[] {
   if (config.mode === 'balance') {
     const missing = { code: 'address_missing', path: 'account', message: 'Enter the address of the account to watch.' }
     return [...(config.account === '' ? [missing] : checkEvmAddress('account', config.account)), ...checkLevels(config)]
@@ -16,10 +16,10 @@ export function checkThreshold(config: ThresholdConfig, reader: ArgumentReader):
   const functionIssues = issuesThrownBy('function', () => readFunction(config.function))
   if (functionIssues.length > 0) return [...contractIssues, ...functionIssues]
   const resultIssues = issuesThrownBy('result', () => valueCodecOf(config).write(0n))
-  return [...contractIssues, ...checkArguments(config, reader), ...(resultIssues.length > 0 ? resultIssues : checkLevels(config))]
+  return [...contractIssues, ...checkCallArguments(config), ...(resultIssues.length > 0 ? resultIssues : checkLevels(config))]
 }
 
-function checkArguments(config: ThresholdConfig, reader: ArgumentReader): ConfigIssue[] {
+function checkCallArguments(config: ThresholdConfig): ConfigIssue[] {
   const { inputs } = readFunction(config.function)
   const missing = inputs.filter(({ name }) => !Object.hasOwn(config.args, name))
   if (missing.length > 0)
@@ -28,7 +28,7 @@ function checkArguments(config: ThresholdConfig, reader: ArgumentReader): Config
       path: 'args',
       message: `Give “${name}” (${type}) a value under “Arguments”.`,
     }))
-  const argumentIssues = reader.check(inputs, { args: config.args, decimalsOf: {} })
+  const argumentIssues = checkArguments(inputs, { args: config.args, decimalsOf: {} })
   if (argumentIssues.length > 0) return argumentIssues
   return Object.keys(config.args).flatMap((name): ConfigIssue[] => {
     if (inputs.some((one) => one.name === name)) return []

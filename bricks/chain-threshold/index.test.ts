@@ -4,7 +4,6 @@ import template from '../../public/templates/liquidation-alert.json'
 import { readSighting } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import brick from '.'
-import v1 from './v1'
 
 const ACCOUNT = '0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266'
 const AAVE = { ...template.nodes[0]?.config, args: { user: ACCOUNT } }
@@ -64,10 +63,8 @@ it.each([
   expect(issuesOf(settings)).toMatchObject([{ path, message: expect.stringContaining(why) }])
 })
 
-it('refuses more return data than the signature lists, which version 1 ignores', () => {
+it('refuses more return data than the signature lists', () => {
   const settings = call('latestRoundData() returns (int256 answer)')
   const round = words(7n, 0n, 1n, 1n, 7n)
   expect(() => watchOf(settings).side(round)).toThrow('returned 5 words')
-  const old = v1.trigger?.watch?.(configOf(settings))
-  expect(old?.kind === 'state' && old.side(round)).toBe('back')
 })

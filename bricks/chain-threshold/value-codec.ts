@@ -1,6 +1,7 @@
-import { decodeAbiParameters, encodeAbiParameters } from 'viem'
+import { encodeAbiParameters } from 'viem'
 import { type Exact, Fault, type Hex, type StateWatch } from '../kit'
-import { type ArgumentReader, encodeCall } from '../kit/abi/arguments'
+import { encodeCall, readArguments } from '../kit/abi/arguments'
+import { decodeReturn } from '../kit/abi/decode-return'
 import { sampleAbiValue } from '../kit/abi/sample-value'
 import { type NamedAbiParameter, type ReadFunction, readFunction } from '../kit/abi/signature'
 import { abiMismatch, rangeOf } from '../kit/abi/values'
@@ -23,39 +24,24 @@ export interface ValueCodec {
 export const scaleOf = ({ mode, decimals }: ThresholdConfig): number => (mode === 'balance' ? 18 : decimals)
 
 /** Returns the RPC request that reads the watched number. @throws {Fault} for an invalid signature or arguments. */
-export function rpcRequestOf(
-  { mode, account, contract, function: signature, args }: ThresholdConfig,
-  reader: ArgumentReader,
-): StateWatch['read'] {
+export function rpcRequestOf({ mode, account, contract, function: signature, args }: ThresholdConfig): StateWatch['read'] {
   if (mode === 'balance') return { method: 'eth_getBalance', params: [account.toLowerCase()] }
   const fn = readFunction(signature)
   return {
     method: 'eth_call',
-    params: [{ to: contract.toLowerCase(), data: encodeCall(fn, reader.read(fn.inputs, { args, decimalsOf: {} })) }],
-  }
-}
-
-/** Decodes a call’s return data into one value per result. @throws {Fault} `abi_mismatch`. */
-export type ReturnDecoder = (fn: ReadFunction, data: Hex) => readonly unknown[]
-
-/** Decodes the results that the signature lists, and ignores any data after them. */
-export const decodeLeadingWords: ReturnDecoder = (fn, data) => {
-  try {
-    return decodeAbiParameters(fn.outputs, data)
-  } catch (cause) {
-    throw abiMismatch(fn, cause)
+    params: [{ to: contract.toLowerCase(), data: encodeCall(fn, readArguments(fn.inputs, { args, decimalsOf: {} })) }],
   }
 }
 
 /** Builds the codec for the number that the settings watch. @throws {Fault} `bad_signature`, `bad_threshold`. */
-export function valueCodecOf(config: ThresholdConfig, decode = decodeLeadingWords): ValueCodec {
+export function valueCodecOf(config: ThresholdConfig): ValueCodec {
   const fn = config.mode === 'balance' ? BALANCE : readFunction(config.function)
   const { path, type, range } = pickResult(fn, config.mode === 'balance' ? '' : config.result.trim())
   const isFlag = type === 'bool'
   const scale = isFlag ? 0 : scaleOf(config)
 
   function integerIn(reading: Hex): bigint {
-    const decoded = decode(fn, reading)
+    const decoded = decodeReturn(fn, reading)
     const results: unknown = Object.fromEntries(fn.outputs.map(({ name }, at) => [name, decoded[at]]))
     const value = path.split('.').reduce((within, name) => Reflect.get(Object(within), name), results)
     return BigInt(typeof value === 'boolean' ? value : String(value))

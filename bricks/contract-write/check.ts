@@ -3,7 +3,7 @@ import { readFunction } from '../kit/abi/write-signature'
 import type { Shape } from '../kit/codec/shape'
 import type { ScalableInteger } from '../kit/definition/editor'
 import { titleOf } from '../kit/type-facts/display'
-import type { CallConfig } from './config'
+import type { ContractWriteConfig } from './config'
 import { parametersOf } from './encode'
 import { isNeverScaled, isScaledId, isTokenAmount } from './ids'
 
@@ -17,17 +17,14 @@ interface Integer {
   type: WireType | undefined
 }
 
-/** The decimals of most price feeds. */
-const USUAL_DECIMALS = 8
-
 /** The decimals of most tokens, and the default of OpenZeppelin’s ERC20. */
 const TOKEN_DECIMALS = 18
 
-const integersOf = (config: CallConfig, inputs: InputTypes): Integer[] =>
+const integersOf = (config: ContractWriteConfig, inputs: InputTypes): Integer[] =>
   parametersOf(config).flatMap(({ name, shape }) => integersIn(name, name, shape, inputs[name]))
 
 /** Lists the integers that decimals can be meant for, which ids and times are not. */
-export const scalableIntegersOf = (config: CallConfig, inputs: InputTypes): ScalableInteger[] =>
+export const scalableIntegersOf = (config: ContractWriteConfig, inputs: InputTypes): ScalableInteger[] =>
   integersOf(config, inputs)
     .filter(({ path, type }) => !isNeverScaled(path) && type?.kind !== 'time')
     .map(({ path, port, type }) => ({
@@ -38,27 +35,20 @@ export const scalableIntegersOf = (config: CallConfig, inputs: InputTypes): Scal
 
 type Amount = Extract<WireType, { kind: 'price' | 'decimal' }>
 
-/** Words the finding for an integer that receives an amount and has no decimals. */
-export type AskForDecimals = (path: string, amount: Amount, config: CallConfig) => Pick<ConfigIssue, 'path' | 'message' | 'fix'> | undefined
-
-const scaleOf = (amount: Amount): number | undefined => (amount.kind === 'decimal' ? amount.scale : undefined)
-
-const fixWith = (decimals: number, path: string, { decimalsOf }: CallConfig) => ({
+const fixWith = (decimals: number, path: string, { decimalsOf }: ContractWriteConfig) => ({
   title: `Write it with ${decimals} decimals`,
   path: 'decimalsOf',
   value: { ...decimalsOf, [path]: decimals },
 })
 
-/** Versions 2 to 4 propose the usual decimals for an amount that has none of its own. */
-export const proposeUsualDecimals: AskForDecimals = (path, amount, config) => ({
-  message: `“${path}” receives a ${titleOf(amount)}, but its decimals are not set. Without decimals, only integers can be written.`,
-  fix: fixWith(scaleOf(amount) ?? USUAL_DECIMALS, path, config),
-})
-
 /** Only the contract knows its decimals, so none are proposed unless the amount has its own. */
-export const askWithoutGuess: AskForDecimals = (path, amount, config) => {
+function askForDecimals(
+  path: string,
+  amount: Amount,
+  config: ContractWriteConfig,
+): Pick<ConfigIssue, 'path' | 'message' | 'fix'> | undefined {
   if (isNeverScaled(path)) return undefined
-  const scale = scaleOf(amount)
+  const scale = amount.kind === 'decimal' ? amount.scale : undefined
   return {
     path: `decimalsOf.${path}`,
     message: `Enter the decimals of “${path}”, which receives a ${titleOf(amount)}. Use 0 for whole numbers.`,
@@ -67,7 +57,7 @@ export const askWithoutGuess: AskForDecimals = (path, amount, config) => {
 }
 
 /** Reports decimals that match no integer, amounts without decimals, and ids with decimals. */
-export function checkDecimals(config: CallConfig, inputs: InputTypes, ask: AskForDecimals): ConfigIssue[] {
+export function checkDecimals(config: ContractWriteConfig, inputs: InputTypes): ConfigIssue[] {
   const integers = integersOf(config, inputs)
   const paths = new Set(integers.map(({ path }) => path))
   const unknown = Object.keys(config.decimalsOf)
@@ -80,10 +70,10 @@ export function checkDecimals(config: CallConfig, inputs: InputTypes, ask: AskFo
         message: `No integer parameter is named “${path}”, so its decimals have no effect.`,
       }),
     )
-  return [...unknown, ...integers.flatMap((integer) => checkInteger(integer, config, ask))]
+  return [...unknown, ...integers.flatMap((integer) => checkInteger(integer, config))]
 }
 
-function checkInteger({ path, port, shape, type }: Integer, config: CallConfig, ask: AskForDecimals): ConfigIssue[] {
+function checkInteger({ path, port, shape, type }: Integer, config: ContractWriteConfig): ConfigIssue[] {
   const { decimalsOf, mode, signature } = config
   const issueBase = { severity: 'warning', path: 'decimalsOf', port } as const
   const decimals = Object.hasOwn(decimalsOf, path) ? decimalsOf[path] : undefined
@@ -97,7 +87,7 @@ function checkInteger({ path, port, shape, type }: Integer, config: CallConfig, 
           fix: fixWith(TOKEN_DECIMALS, path, config),
         },
       ]
-    const question = isAmount(type) && ask(path, type, config)
+    const question = isAmount(type) && askForDecimals(path, type, config)
     return question ? [{ ...issueBase, code: 'decimals_unset', ...question }] : []
   }
   if (type?.kind === 'time' || !isScaledId(path, shape, decimals)) return []
@@ -134,7 +124,7 @@ function integersIn(path: string, port: string, shape: Shape, given: WireType | 
 }
 
 /** Warns of a payable function, because the forwarder never sends coins. */
-export function checkPayable({ mode, signature }: CallConfig): ConfigIssue[] {
+export function checkPayable({ mode, signature }: ContractWriteConfig): ConfigIssue[] {
   if (mode !== 'function' || readFunction(signature).abi.stateMutability !== 'payable') return []
   const message =
     'This function is payable, but Contract write sends no coins. To send some, use Safe calls. If it needs none, remove “payable” from the signature.'

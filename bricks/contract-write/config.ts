@@ -3,14 +3,19 @@ import { evmAddressSetting } from '../kit'
 import { MAX_SIGNATURE_LENGTH } from '../kit/abi/argument-ports'
 import { MAX_DECIMALS } from '../kit/numbers/amounts'
 
-/** The settings of version 2. */
-export const version2Config = z.object({
-  mode: z.enum(['function', 'onReport']).default('function').meta({
-    title: 'Calls',
-    widget: 'select',
-    description: 'Any function of your contract, or a receiver’s onReport(bytes metadata, bytes report).',
-  }),
-  signature: z.string().max(500).default('setPrice(uint256 price)').meta({
+/** Settings of the contract write brick. */
+export const contractWriteConfig = z.object({
+  mode: z
+    .enum(['function', 'onReport', 'cre'])
+    .default('function')
+    .meta({
+      title: 'Calls',
+      widget: 'select',
+      names: { cre: 'onReport (Chainlink CRE)' },
+      description: 'Any function of your contract, or a receiver’s onReport(bytes metadata, bytes report) with our metadata or CRE’s.',
+      advanced: true,
+    }),
+  signature: z.string().max(MAX_SIGNATURE_LENGTH).default('setPrice(uint256 price)').meta({
     title: 'Function',
     widget: 'abi-function',
     exampleDefault: 'value',
@@ -25,36 +30,6 @@ export const version2Config = z.object({
     placeholder: 'int256 price, uint64 at',
     description: 'The Solidity types of the report’s values. Each becomes a port.',
   }),
-  decimalsOf: z.record(z.string(), z.int().min(0).max(MAX_DECIMALS)).default({}).meta({
-    title: 'Decimals',
-    widget: 'map',
-    description: 'Decimals per parameter: with 8, 1.5 is written as 150000000. Other integers are written unscaled.',
-  }),
-  timeUnit: z.enum(['s', 'ms']).default('s').meta({ title: 'Time unit', widget: 'select', advanced: true }),
-  deliveryGas: z
-    .int()
-    .min(21_000)
-    .max(5_000_000)
-    .default(200_000)
-    .meta({ title: 'Gas limit', widget: 'number', unit: 'gas', description: 'The max gas for the call to your contract.' }),
-})
-
-const { mode, signature, report, ...amountsAndGas } = version2Config.shape
-
-/** Settings of the contract write brick. */
-export const contractWriteConfig = z.object({
-  mode: z
-    .enum([...mode.unwrap().options, 'cre'])
-    .default('function')
-    .meta({
-      title: 'Calls',
-      widget: 'select',
-      names: { cre: 'onReport (Chainlink CRE)' },
-      description: 'Any function of your contract, or a receiver’s onReport(bytes metadata, bytes report) with our metadata or CRE’s.',
-      advanced: true,
-    }),
-  signature,
-  report,
   workflowName: z.string().max(200).default('').meta({
     title: 'Workflow name',
     widget: 'text',
@@ -88,20 +63,19 @@ export const contractWriteConfig = z.object({
       description: 'The last 2 bytes of the metadata. Few receivers read them.',
       advanced: true,
     }),
-  ...amountsAndGas,
-})
-
-/** From version 5 on, a signature has room for nested tuples with the names of their fields. */
-export const longSignatureConfig = contractWriteConfig.extend({
-  signature: z
-    .string()
-    .max(MAX_SIGNATURE_LENGTH)
-    .default(signature.parse(undefined))
-    .meta({ ...signature.meta() }),
+  decimalsOf: z.record(z.string(), z.int().min(0).max(MAX_DECIMALS)).default({}).meta({
+    title: 'Decimals',
+    widget: 'map',
+    description: 'Decimals per parameter: with 8, 1.5 is written as 150000000. Other integers are written unscaled.',
+  }),
+  timeUnit: z.enum(['s', 'ms']).default('s').meta({ title: 'Time unit', widget: 'select', advanced: true }),
+  deliveryGas: z
+    .int()
+    .min(21_000)
+    .max(5_000_000)
+    .default(200_000)
+    .meta({ title: 'Gas limit', widget: 'number', unit: 'gas', description: 'The max gas for the call to your contract.' }),
 })
 
 /** Settings of the contract write brick, with defaults applied. */
 export type ContractWriteConfig = z.output<typeof contractWriteConfig>
-
-/** The settings that versions 2 and 3 share. */
-export type CallConfig = Pick<ContractWriteConfig, keyof typeof version2Config.shape>

@@ -2,7 +2,6 @@ import { decodeAbiParameters, decodeFunctionData, parseAbi, parseAbiParameters }
 import { expect, it } from 'vitest'
 import contractWrite from '.'
 import { encodeWorkflowName } from './cre-metadata'
-import version2 from './v2'
 
 const OWNER = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
 const ids = { deployment: `0x${'11'.repeat(32)}`, bundle: `0x${'22'.repeat(32)}`, run: `0x${'33'.repeat(32)}` } as const
@@ -42,15 +41,6 @@ it.each([
   [{ workflowOwner: OWNER.replace('C5', 'c5') }, ['address_checksum']],
   [{ mode: 'onReport', workflowName: ' hidden' }, []],
 ])('checks %j: %j', (settings, codes) => expect(codesOf(settings)).toEqual(codes))
-
-it.each([{}, { decimalsOf: { price: 8 } }, { mode: 'onReport' }])(
-  'makes the call of version 2 for %j, which is not asked to upgrade',
-  (settings) => {
-    const config = version2.config.parse(settings)
-    expect(version2.settle?.call({ ...context, config })).toEqual(call(settings))
-    expect(version2.replaced?.differs(config, settings)).toBeUndefined()
-  },
-)
 
 it('encodes the feed reports that KeystoneFeedsConsumer decodes', () => {
   const report = '(bytes32 feedId, uint224 price, uint32 timestamp)[] reports'

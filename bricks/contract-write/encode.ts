@@ -6,7 +6,7 @@ import {
   type PortValues,
   readDecimal,
   type SettleContext,
-  toFixedPoint,
+  scaleToInteger,
   trimDecimal,
   type Value,
 } from '../kit'
@@ -16,28 +16,32 @@ import { withShortText } from '../kit/abi/write-text'
 import { type IntegerRule, type Plain, toPlain } from '../kit/codec/plain'
 import { MAX_DECIMALS, refuseLoss } from '../kit/numbers/amounts'
 import { timeToInteger } from '../kit/type-facts/abi-integer'
-import type { CallConfig } from './config'
+import type { ContractWriteConfig } from './config'
+import { encodeCreMetadata } from './cre-metadata'
 
 const receiverAbi = parseAbi(['function onReport(bytes metadata, bytes report)'])
 const metadataTypes = [{ type: 'bytes32' }, { type: 'bytes32' }, { type: 'bytes32' }, { type: 'uint64' }] as const
 
 /** The parameters that take values. @throws {Fault} `bad_signature`. */
-export const parametersOf = ({ mode, signature, report }: CallConfig): readonly Parameter[] =>
+export const parametersOf = ({ mode, signature, report }: ContractWriteConfig): readonly Parameter[] =>
   mode === 'function' ? readFunction(signature).parameters : readParameters(report)
 
 /**
- * The call data for one report. `creMetadata` replaces the default metadata of `onReport`.
+ * The call data for one report.
  * @throws {Fault} `decimals_unset`, `value_lost`, `overflow`, `input_missing`, `bad_input`.
  */
-export function encodeCall(context: SettleContext<CallConfig>, creMetadata?: Hex, rule = ruleOf(context.config)): Hex {
+export function encodeCall(context: SettleContext<ContractWriteConfig>): Hex {
   const { config, inputs, inputTypes, nowMs, deployment, bundle, run } = context
   const parameters = parametersOf(config)
-  const values = valuesOf(parameters, inputs, inputTypes, rule)
+  const values = valuesOf(parameters, inputs, inputTypes, ruleOf(config))
   if (config.mode === 'function') {
     const { abi } = readFunction(config.signature)
     return encodeFunctionData({ abi: [abi], functionName: abi.name, args: values })
   }
-  const metadata = creMetadata ?? encodeAbiParameters(metadataTypes, [deployment, bundle, run, BigInt(nowMs)])
+  const metadata =
+    config.mode === 'cre'
+      ? encodeCreMetadata(config, deployment)
+      : encodeAbiParameters(metadataTypes, [deployment, bundle, run, BigInt(nowMs)])
   const report = encodeAbiParameters(
     parameters.map(({ abi }) => abi),
     values,
@@ -55,17 +59,14 @@ function valuesOf(parameters: readonly Parameter[], inputs: PortValues, types: I
 }
 
 /** Returns the decimals for a path such as `orders[0].price`, which are set under `orders.price`. */
-function decimalsAt(where: string, { decimalsOf }: CallConfig): number | undefined {
+function decimalsAt(where: string, { decimalsOf }: ContractWriteConfig): number | undefined {
   const path = where.replace(/\[\d+\]/g, '')
   return Object.hasOwn(decimalsOf, path) ? decimalsOf[path] : undefined
 }
 
-/**
- * Times become Unix seconds, amounts are scaled by their configured decimals, and other numbers are written unchanged. Before version 5,
- * `scale` refuses the upper half of a `uint256`.
- */
+/** Times become Unix seconds, amounts are scaled by their configured decimals, and other numbers are written unchanged. */
 export const ruleOf =
-  (config: CallConfig, scale = toFixedPoint): IntegerRule =>
+  (config: ContractWriteConfig): IntegerRule =>
   (where, value) => {
     if (typeof value === 'number') return timeToInteger(value, config.timeUnit)
     const amount = requireAmount(where, value)
@@ -73,7 +74,7 @@ export const ruleOf =
     if (decimals === undefined) return requireInteger(where, amount)
     const loss = refuseLoss(amount, decimals, `“${where}”`)
     if (loss) throw loss
-    return scale(amount, decimals)
+    return scaleToInteger(amount, decimals)
   }
 
 function requireAmount(where: string, value: Value): string {

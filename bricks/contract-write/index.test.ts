@@ -2,13 +2,12 @@ import { decodeAbiParameters, decodeFunctionData, parseAbi, parseAbiParameters, 
 import { describe, expect, it } from 'vitest'
 import { type InputTypes, inputPorts, type PortValues, parseType } from '../kit'
 import contractWrite from '.'
-import version1 from './v1'
 
 const nowMs = 1_795_357_920_214
 const ids = { deployment: `0x${'11'.repeat(32)}`, bundle: `0x${'22'.repeat(32)}`, run: `0x${'33'.repeat(32)}` } as const
 const parse = (config: Record<string, unknown>) => contractWrite.config.parse(config)
-const call = (config: Record<string, unknown>, inputs: PortValues, brick: typeof contractWrite | typeof version1 = contractWrite) => {
-  const made = brick.settle?.call({ config: brick.config.parse(config) as never, inputs, inputTypes: {}, nowMs, ...ids })
+const call = (config: Record<string, unknown>, inputs: PortValues) => {
+  const made = contractWrite.settle?.call({ config: parse(config), inputs, inputTypes: {}, nowMs, ...ids })
   if (!made) throw new Error('Contract write cannot settle')
   return made.data
 }
@@ -122,14 +121,6 @@ describe('the choice of decimals', () => {
     expect(found).toMatchObject([{ code: 'decimals_unset', severity: 'warning', port: 'price', path: 'decimalsOf.price' }])
     expect(found?.[0]?.fix?.value).toEqual(decimals)
   })
-  it.each([2, 3, 4])('keeps the released finding and its fix in version %i', (version) => {
-    const brick = contractWrite.earlier?.find((earlier) => earlier.version === version)
-    const inputs = { gameId: parseType('decimal(USD)'), price: parseType('price(ETH/USD)') }
-    expect(brick?.check?.({ config: brick.config.parse({ signature }), inputs })).toMatchObject([
-      { code: 'decimals_unset', path: 'decimalsOf', port: 'gameId', fix: { value: { gameId: 8 } } },
-      { code: 'decimals_unset', path: 'decimalsOf', port: 'price', fix: { value: { price: 8 } } },
-    ])
-  })
   it('is not asked for again, nor for ids, counts and times', () => {
     expect(issues({ signature, decimalsOf: { price: 0 } }, { gameId: 'decimal', price: 'price' })).toEqual([])
     expect(issues({ signature }, { gameId: 'decimal', price: 'time' })).toEqual([])
@@ -151,33 +142,5 @@ describe('the choice of decimals', () => {
   })
   it('has no effect on what is not there', () => {
     expect(issues({ decimalsOf: { prize: 2 } })).toMatchObject([{ code: 'unknown_parameter', severity: 'warning' }])
-  })
-})
-
-describe('version 1 taken to version 2', () => {
-  it.each<[Record<string, unknown>, PortValues]>([
-    [{ signature: 'result(uint256 gameId)' }, { gameId: '1234' }],
-    [
-      { signature: 'f(uint256 a, int256[] b, string s, uint64 at)', decimals: 4, decimalsOf: { b: 0 } },
-      { a: '100.00006', b: ['1', '100.4'], s: 'x', at: nowMs },
-    ],
-    [
-      { mode: 'onReport', report: 'int256 price, uint64 at', timeUnit: 'ms' },
-      { price: '3482.24', at: nowMs },
-    ],
-    [{}, { price: '1' }],
-  ])('makes the same call with %j', (settings, inputs) => {
-    expect(call(version1.replaced?.upgrade?.(settings) ?? {}, inputs)).toBe(call(settings, inputs, version1))
-  })
-  it.each([
-    [{ signature: 'result(uint256 gameId)' }, /“gameId” is written with 8 decimals, 7 as 700000000, though it looks like an id/],
-    [{ signature: 'setPrice(uint256 price)', decimals: 2 }, /7 as 700, like every integer/],
-    [{ signature: 'setNote(string note)' }, undefined],
-    [{ signature: 'result(uint256 gameId)', decimals: 0 }, undefined],
-    [{ signature: 'result(' }, undefined],
-  ])('is told of %j: %s', (settings, said) => {
-    const message = version1.replaced?.differs(version1.config.parse(settings), settings)
-    if (said) expect(message).toMatch(said)
-    else expect(message).toBeUndefined()
   })
 })

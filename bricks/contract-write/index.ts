@@ -1,30 +1,58 @@
-import { defineBrick, requireExamples, type SettleCall, type SettleContext, scaleToInteger } from '../kit'
-import { checkFixedArguments, withShapes } from '../kit/abi/argument-ports'
-import type { IntegerRule } from '../kit/codec/plain'
-import { askWithoutGuess } from './check'
-import { type ContractWriteConfig, contractWriteConfig, longSignatureConfig } from './config'
-import { checkCreMetadata, encodeCreMetadata, encodeWorkflowName } from './cre-metadata'
-import { checkCall, shared } from './definition'
+import { toFunctionSignature } from 'viem'
+import { defineBrick, formatCount, type InputPort } from '../kit'
+import { checkFixedArguments, withShape } from '../kit/abi/argument-ports'
+import { readFunction } from '../kit/abi/write-signature'
+import { acceptedTypes, checkShortTexts } from '../kit/abi/write-text'
+import type { Field } from '../kit/codec/shape'
+import { RESULT_OUTPUTS } from '../kit/definition/write-result'
+import { checkDecimals, checkPayable, scalableIntegersOf } from './check'
+import { codes } from './codes'
+import { type ContractWriteConfig, contractWriteConfig } from './config'
+import { checkCreMetadata, encodeWorkflowName } from './cre-metadata'
 import { encodeCall, parametersOf, ruleOf } from './encode'
-import version1 from './v1'
-import version2 from './v2'
+import { formatSignature } from './format-signature'
+import { isIdOrAmount } from './ids'
+import { layoutOf } from './layout'
+import { migrate } from './migrate'
+import { unverifiedInputsOf } from './unverified'
 
 const FOR_CRE = { mode: ['cre'] }
 
-const checkCre = (config: ContractWriteConfig) => (config.mode === 'cre' ? checkCreMetadata(config) : [])
-
-function callOf(context: SettleContext<ContractWriteConfig>, rule: IntegerRule): SettleCall {
-  const { config, deployment } = context
-  const metadata = config.mode === 'cre' ? encodeCreMetadata(config, deployment) : undefined
-  return { data: encodeCall(context, metadata, rule), deliveryGas: config.deliveryGas }
-}
-
-const version3 = defineBrick({
-  ...shared,
-  version: 3,
-  earlier: [version1, version2],
-  keywords: [...shared.keywords, 'cre', 'keystone', 'onreport', 'receiver'],
+export default defineBrick({
+  id: 'contract-write',
+  version: 5,
+  migrate,
+  kind: 'settle',
+  title: 'Contract write',
+  summary: 'Calls a function of your contract with agreed values.',
+  keywords: [
+    'on-chain write',
+    'transaction',
+    'write on chain',
+    'call contract',
+    'contract call',
+    'send transaction',
+    'erc20',
+    'erc-20',
+    'transfer',
+    'mint',
+    'call',
+    'ethereum',
+    'keeper',
+    'upkeep',
+    'performupkeep',
+    'automation',
+    'tx',
+    'payout',
+    'cre',
+    'keystone',
+    'onreport',
+    'receiver',
+  ],
+  icon: 'file-pen-line',
+  needs: [],
   config: contractWriteConfig,
+  refusesExamples: true,
   settingConditions: {
     signature: { mode: ['function'] },
     report: { mode: ['onReport', 'cre'] },
@@ -33,44 +61,52 @@ const version3 = defineBrick({
     workflowId: FOR_CRE,
     reportId: FOR_CRE,
   },
-  check: (context) => [...shared.check(context), ...checkCre(context.config)],
+  inputs: (config) => Object.fromEntries(parametersOf(config).map((parameter) => [parameter.name, portOf(config, parameter)])),
+  outputs: {},
+  check: (context) => [
+    ...checkDecimals(context.config, context.inputs),
+    ...checkShortTexts(parametersOf(context.config), context),
+    ...checkPayable(context.config),
+    ...(context.config.mode === 'cre' ? checkCreMetadata(context.config) : []),
+    ...checkFixedArguments(parametersOf(context.config), context, ruleOf(context.config)),
+  ],
+  summaryPhrase: (config) => `call ${nameOf(config)} on your contract`,
   editor: {
-    ...shared.editor,
+    fixedPorts: { inputs: [] },
+    decimals: { setting: 'decimalsOf', integers: scalableIntegersOf },
+    subtitle: nameOf,
     rows: (config) => [
-      ...shared.editor.rows(config),
+      { label: 'Decimals', value: formatDecimals(config), unlessDefault: 'decimalsOf' },
+      { label: 'Gas limit', value: formatCount(config.deliveryGas), unlessDefault: 'deliveryGas' },
       ...(config.mode === 'cre' ? [{ label: 'Name sent', value: encodeWorkflowName(config.workflowName) }] : []),
     ],
   },
-  codes: {
-    ...shared.codes,
-    workflow_name_suspect: {
-      title: 'A workflow name that is probably mistyped',
-      cause: 'The name has a space at its start or end, or looks like hex but is not 10 bytes. It is hashed exactly as it is written.',
-      remedy: 'Enter the name as it is in the CRE workflow, or the receiver’s bytes10 value as 0x and 20 hexadecimal digits.',
-    },
-  },
+  codes,
   settle: {
-    ...shared.settle,
-    call: (context) => callOf(context, ruleOf(context.config)),
+    interface: (config) => (config.mode !== 'function' ? 'onReport(bytes,bytes)' : toFunctionSignature(readFunction(config.signature).abi)),
+    signature: formatSignature,
+    layout: layoutOf,
+    inside: ({ mode, report }) => (mode === 'function' ? undefined : report),
+    decimals: ({ decimalsOf }) => decimalsOf,
+    withDecimals: ({ decimalsOf }, port, decimals) => ({ path: 'decimalsOf', value: { ...decimalsOf, [port]: decimals } }),
+    unverifiedInputs: unverifiedInputsOf,
+    results: (config) => [{ kind: 'action', verb: 'call', object: nameOf(config) }],
+    resultOutputs: RESULT_OUTPUTS,
+    deliveryGas: ({ deliveryGas }) => deliveryGas,
+    call: (context) => ({ data: encodeCall(context), deliveryGas: context.config.deliveryGas }),
   },
 })
 
-const { earlier = [], ...version4 } = defineBrick({
-  ...requireExamples(version3),
-  check: (context) => [...checkCall(context, 'error'), ...checkCre(context.config)],
-})
+function portOf({ mode, signature }: ContractWriteConfig, parameter: Field): InputPort {
+  const port = withShape({ title: parameter.name, accepts: acceptedTypes(parameter.shape) }, parameter.shape)
+  return isIdOrAmount(mode === 'function' ? signature : '', parameter) ? { ...port, isPayment: true } : port
+}
 
-/** Version 5 reads typed text and wired JSON by each parameter’s type. The compiler warns where an earlier version misreads a text. */
-export default defineBrick({
-  ...version4,
-  version: 5,
-  earlier: [...earlier, { ...version4, replaced: { differs: () => undefined } }],
-  config: longSignatureConfig,
-  inputs: (config) => withShapes(shared.inputs(config), parametersOf(config)),
-  check: (context) => [
-    ...checkCall(context, 'error', askWithoutGuess),
-    ...checkCre(context.config),
-    ...checkFixedArguments(parametersOf(context.config), context, ruleOf(context.config, scaleToInteger)),
-  ],
-  settle: { ...shared.settle, call: (context) => callOf(context, ruleOf(context.config, scaleToInteger)) },
-})
+function nameOf({ mode, signature }: ContractWriteConfig): string {
+  return mode !== 'function' ? 'onReport' : (/^\s*(?:function\s+)?([\w$]+)/.exec(signature)?.[1] ?? 'a function')
+}
+
+function formatDecimals({ decimalsOf }: ContractWriteConfig): string {
+  const all = Object.entries(decimalsOf)
+  return all.length === 0 ? 'none' : all.map(([name, decimals]) => `${name} ${decimals}`).join(', ')
+}

@@ -3,12 +3,12 @@ import { decodeArguments, decodeValues, toCallParameter } from '../kit/abi/call-
 import { decimalsFor } from '../kit/abi/values'
 import { readFunction, readParameters } from '../kit/abi/write-signature'
 import type { CallLayout } from '../kit/definition/call-layout'
-import type { CallConfig } from './config'
+import type { ContractWriteConfig } from './config'
 
 const receiverAbi = parseAbi(['function onReport(bytes metadata, bytes report)'])
 
 /** Lays out the function’s arguments, or the values inside the report of `onReport`. @throws {Fault} `bad_signature`. */
-export function layoutOf(config: Pick<CallConfig, 'mode' | 'signature' | 'report' | 'decimalsOf'>): CallLayout {
+export function layoutOf(config: Pick<ContractWriteConfig, 'mode' | 'signature' | 'report' | 'decimalsOf'>): CallLayout {
   const called = config.mode === 'function' ? readFunction(config.signature) : undefined
   const declared = called?.parameters ?? readParameters(config.report)
   const parameters = declared.map((parameter) => toCallParameter(parameter, decimalsFor(parameter.name, config)))

@@ -1,11 +1,11 @@
 import { trustsItsBytes } from '../kit/abi/trusted-bytes'
 import { readFunction } from '../kit/abi/write-signature'
 import { isOpaque } from '../kit/codec/shape'
-import type { CallConfig } from './config'
+import type { ContractWriteConfig } from './config'
 import { parametersOf } from './encode'
 
 /** Returns the inputs that may be unverified. A branch may decide only a call that has such parameters and no others, so no amount. */
-export function unverifiedInputsOf(config: CallConfig): string[] {
+export function unverifiedInputsOf(config: ContractWriteConfig): string[] {
   if (config.mode === 'function' && trustsItsBytes(readFunction(config.signature).abi)) return []
   const parameters = parametersOf(config)
   const names = parameters.filter(({ shape }) => isOpaque(shape)).map(({ name }) => name)

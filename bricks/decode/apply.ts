@@ -20,7 +20,7 @@ export interface DecodeSettings {
 }
 
 /** The decoded values by port. @throws {Fault} `bad_encoding`, `bad_types`, `not_json`, `too_deep`, `overflow`, `bad_value`, `address_checksum`. */
-export function decode(settings: DecodeSettings, value: string, readText = utf8Text): PortValues {
+export function decode(settings: DecodeSettings, value: string): PortValues {
   switch (settings.format) {
     case 'json':
       return { value: parseLossless(value) }
@@ -29,7 +29,7 @@ export function decode(settings: DecodeSettings, value: string, readText = utf8T
     case 'address':
       return { value: readJsonAs({ kind: 'address', chain: 'evm' }, value) }
     case 'utf8':
-      return { value: readText(value) }
+      return { value: unpaddedText(value) }
     case 'abi': {
       const types = readAbiTypes(settings.types)
       return byName(types.fields, decodeAbi(types, value), settings)
@@ -40,7 +40,7 @@ export function decode(settings: DecodeSettings, value: string, readText = utf8T
     }
     default: {
       const bytes = readBytes(settings.format, value)
-      if (settings.to === 'text') return { value: readText(bytes) }
+      if (settings.to === 'text') return { value: unpaddedText(bytes) }
       const size = bytes.length / 2 - 1
       if (settings.size === undefined || settings.size === size) return { value: bytes }
       throw new Fault('bad_encoding', `There are ${size} bytes, not ${settings.size}.`, { remedy: 'Check that “Size” matches the input.' })
@@ -49,7 +49,7 @@ export function decode(settings: DecodeSettings, value: string, readText = utf8T
 }
 
 /** Decodes UTF-8. Up to 32 bytes may be a `bytes1` to `bytes32`, whose trailing NULs are padding. @throws {Fault} `bad_encoding`. */
-export const unpaddedText = (hex: string): string => (hex.length <= 2 + 2 * 32 ? stripNulPadding(utf8Text(hex)) : utf8Text(hex))
+const unpaddedText = (hex: string): string => (hex.length <= 2 + 2 * 32 ? stripNulPadding(utf8Text(hex)) : utf8Text(hex))
 
 function byName(fields: readonly Field[], plains: readonly Plain[], { decimals, decimalsOf }: DecodeSettings): PortValues {
   const numbers: NumberSettings = { decimals, decimalsOf, timeUnit: 's', rounding: 'exact' }

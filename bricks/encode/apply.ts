@@ -7,16 +7,18 @@ import type { Field } from '../kit/codec/shape'
 import { type TextForm, utf8Bytes, writeBytes } from '../kit/codec/text-forms'
 import { refuseLoss } from '../kit/numbers/amounts'
 import { asWarning } from '../kit/warning'
+import { encodeBytes32 } from './bytes32'
 
 /** The settings that `encode` reads. */
 export interface EncodeSettings extends NumberSettings {
-  format: 'abi' | 'scale' | 'json' | 'utf8' | TextForm
+  format: 'abi' | 'scale' | 'json' | 'utf8' | 'bytes32' | TextForm
   types: string
   of: 'bytes' | 'text'
 }
 
 /** The encoded value: 0x-hex for bytes, else text. @throws {Fault} `input_missing`, `bad_input`, `overflow`, `digits_lost`, `bad_types`. */
-export function encode(settings: EncodeSettings, inputs: PortValues, rule: IntegerRule = integersBy(settings)): string {
+export function encode(settings: EncodeSettings, inputs: PortValues): string {
+  const rule = refusingLoss(settings)
   switch (settings.format) {
     case 'abi': {
       const types = readAbiTypes(settings.types)
@@ -30,6 +32,8 @@ export function encode(settings: EncodeSettings, inputs: PortValues, rule: Integ
       return jsonOf(requireInput('value', inputs.value))
     case 'utf8':
       return utf8Bytes(textAt(inputs.value))
+    case 'bytes32':
+      return encodeBytes32(inputs.value)
     default: {
       const text = textAt(inputs.value)
       if (settings.of === 'text') return writeBytes(settings.format, utf8Bytes(text))

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { inputPorts, outputTypes, type PortValues, parseLossless, parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import encode from '.'
-import version1 from './v1'
 
 const run = async (config: Record<string, unknown>, inputs: PortValues) => (await runBrick(encode, { config, inputs })).outputs.value
 const word = (integer: bigint) => BigInt.asUintN(256, integer).toString(16).padStart(64, '0')
@@ -48,17 +47,6 @@ describe('typed bytes', () => {
     const config = { types: 'uint256 value, uint256[] all', decimals: 8, rounding }
     const inputs = { value: '1', all: ['0', value] }
     await expect(run(config, inputs)).rejects.toMatchObject({ code: 'value_lost', remedy: expect.stringMatching(remedy) })
-    const before = await runBrick(version1, { config, inputs })
-    expect(before.outputs.value).toMatch(/^0x/)
-  })
-  it('of version 1 are told of that only where an integer is rounded', () => {
-    const told = (config: Record<string, unknown>) => version1.replaced?.differs(version1.config.parse(config), config) !== undefined
-    expect([{ rounding: 'down' }, {}, { rounding: 'down', types: 'string note' }, { rounding: 'down', format: 'json' }].map(told)).toEqual([
-      true,
-      false,
-      false,
-      false,
-    ])
   })
   it.each<[string, Value | undefined, string]>([
     ['uint256', '-1', 'overflow'],

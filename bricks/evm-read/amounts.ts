@@ -2,8 +2,9 @@ import { amountScales, integerFields } from '../kit/abi/amount-fields'
 import { readEvent, readFunction } from '../kit/abi/signature'
 import { countsItems, eventAmountOf, tokenAmountOf } from '../kit/abi/token-amounts'
 import type { TokenAmount } from '../kit/definition/token-amount'
+import { checkAnswer } from './check'
 import type { EvmReadConfig } from './config'
-import { checkAnswer, resultsOf } from './result-ports'
+import { resultsOf } from './result-ports'
 
 type Settings = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,13 @@
 import * as z from 'zod'
 import { blockSettings, evmAddressSetting, evmChainSetting, ioSettings, unitSetting } from '../kit'
 
+/** The function that every AggregatorV3 feed implements. */
+const LATEST_ROUND =
+  'latestRoundData() returns (uint80 roundId, int256 answer, uint256 startedAt, uint256 updatedAt, uint80 answeredInRound)'
+
+/** The block range that the free plans of RPC providers allow in one log query. */
+const FREE_PLAN_BLOCK_RANGE = 5
+
 /** Settings of the EVM read brick. */
 export const evmReadConfig = z.object({
   chain: evmChainSetting().default('eip155:31337').meta({ title: 'Chain', widget: 'chain', placeholder: 'eip155:1' }),
@@ -10,7 +17,7 @@ export const evmReadConfig = z.object({
     description: 'A function’s result (eth_call), an account’s native balance, a contract’s event logs, or only the block.',
   }),
   contract: evmAddressSetting().default('').meta({ title: 'Contract', widget: 'contract', placeholder: '0x…' }),
-  function: z.string().max(1000).default('latestAnswer() returns (int256)').meta({
+  function: z.string().max(1000).default(LATEST_ROUND).meta({
     title: 'Function',
     widget: 'abi-function',
     exampleDefault: 'value',
@@ -42,7 +49,7 @@ export const evmReadConfig = z.object({
     .int()
     .min(1)
     .max(10_000)
-    .default(100)
+    .default(FREE_PLAN_BLOCK_RANGE)
     .meta({ title: 'Block range', widget: 'number', unit: 'blocks', description: 'How many blocks to search back.', advanced: true }),
   maxLogs: z
     .int()

@@ -6,9 +6,6 @@ import { chainDefaultOf, FINALITY_METHOD } from '../kit/chains/chain-finality'
 import { runBrick } from '../kit/run-brick.fixture'
 import { eventAt } from '../kit/sighting.fixture'
 import evmRead from '.'
-import version1 from './v1'
-import version2 from './v2'
-import version4 from './v4'
 
 const contract = `0x${'ab'.repeat(20)}`
 const hash = `0x${'0b'.repeat(32)}`
@@ -71,18 +68,8 @@ it('begins with a function that feeds have, and asks for the decimals of its ans
   expect(codesOf({ function: SLOT0 })).toEqual([])
 })
 
-it('reads what version 1 read once it is taken from there', () => {
-  const kept = (settings: Record<string, unknown>) => evmRead.config.parse(version1.replaced?.upgrade?.(settings))
-  for (const settings of [
-    { mode: 'call', contract },
-    { mode: 'call', contract, function: SLOT0 },
-  ])
-    expect(kept(settings)).toEqual({ ...version1.config.parse(settings), finality: 'usual' })
-})
-
 it('searches for events as far as free plans of nodes do', () => {
   expect(parse({ mode: 'logs' }).blocks).toBe(5)
-  expect(version1.replaced?.upgrade?.({ mode: 'logs' })).toEqual({ mode: 'logs', blocks: 100 })
 })
 
 it.each([
@@ -93,11 +80,6 @@ it.each([
     code: 'abi_mismatch',
     message: expect.stringContaining(message),
   })
-})
-it('keeps version 2 reading the first word of longer data', async () => {
-  const chain = chainOf(encodeAbiParameters(parseAbiParameters('uint256[]'), [[3000n]]))
-  const config = { mode: 'call', contract, function: 'getPrices() returns (uint256)' }
-  expect((await runBrick(version2, { config, chain })).outputs.value).toBe('32')
 })
 it('applies decimals to amounts only', async () => {
   const outputs = await read({ decimals: 8 }, 'uint80, int256, uint256, uint256, uint80', [7n, 348_224_000_000n, 1n, 2n, 7n])
@@ -193,25 +175,18 @@ it.each([
   expect(await calldataOf({ function: `f(${parameter}) returns (bool)`, args: { x } })).toBe(callOf(parameter, value))
 })
 
-it('passes a time as Unix seconds, and refuses the decimals of an amount on it, which version 4 applies', async () => {
+it('passes a time as Unix seconds, and refuses the decimals of an amount on it', async () => {
   const config = { function: 'f(uint256 x) returns (bool)' }
   expect(await calldataOf(config, { x: 1_893_456_000_500 })).toBe(callOf('uint256', 1_893_456_000n))
   expect(await calldataOf({ ...config, decimalsOf: { x: 3 } }, { x: 1_893_456_000_000 })).toBe(callOf('uint256', 1_893_456_000_000n))
   await expect(calldataOf(config, { x: 1_893_456_000 })).rejects.toMatchObject({ code: 'time_unit' })
   const scaled = parse({ ...config, decimalsOf: { x: 6 } })
-  const workflow = { inputs: { x: parseType('time') } }
-  expect(evmRead.check?.({ config: scaled, ...workflow })).toMatchObject([{ code: 'time_unit', fix: { value: { x: 0 } } }])
-  expect(version4.replaced.misreads(scaled, workflow)).toContain('as 1893456000000000 and not as 1893456000')
-  expect(version4.replaced.misreads(parse(config), workflow)).toBeUndefined()
+  const inputs = { x: parseType('time') }
+  expect(evmRead.check?.({ config: scaled, inputs })).toMatchObject([{ code: 'time_unit', fix: { value: { x: 0 } } }])
 })
 
-it('says where version 4 passes another value than was typed, or an address with a wrong checksum', () => {
+it('refuses an address with a wrong checksum', () => {
   const configOf = (type: string, x: string) => parse({ function: `f(${type} x) returns (bool)`, args: { x } })
-  const workflow = {}
   const mistyped = configOf('address', '0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB49')
-  expect(version4.replaced.misreads(configOf('string[]', '[1e3]'), workflow)).toContain('["1000"] as “x”, although ["1e3"]')
-  expect(version4.replaced.misreads(configOf('uint256[]', '[1e3, "2.0"]'), workflow)).toBeUndefined()
-  expect(version4.replaced.differs(configOf('address', contract))).toBeUndefined()
-  expect(version4.replaced.differs(mistyped)).toContain('invalid checksum')
   expect(evmRead.check?.({ config: mistyped, inputs: {} })).toMatchObject([{ code: 'address_checksum' }])
 })

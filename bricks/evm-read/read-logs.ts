@@ -1,11 +1,11 @@
 import { type AbiEvent, decodeEventLog, encodeEventTopics } from 'viem'
 import * as z from 'zod'
 import { type ChainRequestOptions, Fault, type Host, isHex, type PinnedBlock, requestChain, type Value } from '../kit'
-import type { ArgumentReader } from '../kit/abi/arguments'
+import { amountScales } from '../kit/abi/amount-fields'
+import { readArguments } from '../kit/abi/arguments'
 import { type ReadEvent, readEvent } from '../kit/abi/signature'
 import { abiMismatch, fieldsOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
-import type { ReadRules } from './rules'
 
 const hex = z.custom<`0x${string}`>(isHex)
 const quantity = z
@@ -28,9 +28,9 @@ const logsSchema = z.array(
 const abiOf = ({ name, inputs }: ReadEvent): [AbiEvent] => [{ type: 'event', name, inputs: inputs as AbiEvent['inputs'] }]
 
 /** The filter for an event’s topics. @throws {Fault} for a value that does not fit its parameter. */
-export function topicsOf(event: ReadEvent, { topics, decimalsOf }: Pick<EvmReadConfig, 'topics' | 'decimalsOf'>, reader: ArgumentReader) {
+export function topicsOf(event: ReadEvent, { topics, decimalsOf }: Pick<EvmReadConfig, 'topics' | 'decimalsOf'>) {
   const wanted = event.inputs.filter(({ name, indexed }) => indexed === true && Object.hasOwn(topics, name))
-  const values = reader.read(wanted, { args: topics, decimalsOf })
+  const values = readArguments(wanted, { args: topics, decimalsOf })
   const args = Object.fromEntries(wanted.map(({ name }, index) => [name, values[index]]))
   return encodeEventTopics({ abi: abiOf(event), eventName: event.name, args })
 }
@@ -41,14 +41,13 @@ export async function readLogs(
   requestOptions: ChainRequestOptions,
   config: EvmReadConfig,
   block: PinnedBlock,
-  rules: ReadRules,
 ): Promise<Value[]> {
   const event = readEvent(config.event)
   const wanted = block.number - BigInt(config.blocks) + 1n
   const first = wanted > 0n ? wanted : 0n
   const filter = {
     address: config.contract.toLowerCase(),
-    topics: topicsOf(event, config, rules.argumentReader),
+    topics: topicsOf(event, config),
     fromBlock: `0x${first.toString(16)}`,
     toBlock: `0x${block.number.toString(16)}`,
   }
@@ -68,7 +67,7 @@ export async function readLogs(
     throw new Fault('too_many_logs', `${logs.length} events were found, and at most ${config.maxLogs} are allowed.`, {
       remedy: 'Reduce “Block range”, narrow “Filter”, or raise “Max events”.',
     })
-  const scales = rules.scalesOf(event.inputs, config)
+  const scales = amountScales(event.inputs, config)
   return logs.map(({ topics, data, blockNumber, logIndex, transactionHash }) => ({
     ...fieldsOf(event.inputs, decode(event, topics, data), scales),
     block: blockNumber.toString(),

@@ -4,7 +4,6 @@ import { chainOverHttp } from '../../engine/protocol/observe/chain-reads'
 import { chainDefaultOf, FINALITY_METHOD } from '../kit/chains/chain-finality'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import feedRead from '.'
-import v1 from './v1'
 
 const nowS = 1_795_357_900n
 const proxy = `0x${'f1'.repeat(20)}`
@@ -81,9 +80,4 @@ describe('the feed is refused', () => {
     await expect(read(near, {}, { limitMargin: '10' })).rejects.toMatchObject({ code: 'feed_at_limit' })
     expect((await read(near, {}, { limitMargin: '10', checkLimits: false })).outputs).toHaveProperty('value')
   })
-})
-
-it('warns about version 1 for the risks that its settings have', () => {
-  expect(v1.replaced?.differs(v1.config.parse({}), {})).toContain('minAnswer')
-  expect(v1.replaced?.differs(v1.config.parse({ kind: 'pyth' }), {})).toContain('trigger’s time')
 })

@@ -1,20 +1,22 @@
 import * as z from 'zod'
 import { defineBrick, formatCount, readSighting } from '../kit'
 import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
-import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { backfillSetting, baseWatchOf, everyBlocksSetting, paceSettings, watchedChainSetting, watchRows } from '../kit/watch/settings'
+import { migrate } from './migrate'
 
 const blocks = (count: number) => (count === 1 ? 'block' : `${formatCount(count)} blocks`)
 
-const v1 = defineBrick({
+export default defineBrick({
   id: 'new-block',
-  version: 1,
+  version: 2,
+  migrate,
   kind: 'trigger',
   title: 'New block',
   summary: 'Starts a run at every block of a chain, or at every nth block.',
   keywords: ['height', 'head', 'mined', 'epoch', 'keeper', 'upkeep'],
   icon: 'blocks',
   needs: [],
+  refusesExamples: true,
   config: z.object({
     chain: watchedChainSetting(),
     everyBlocks: everyBlocksSetting()
@@ -44,5 +46,3 @@ const v1 = defineBrick({
     return { run: true, ...blockValues(block) }
   },
 })
-
-export default followChainFinality(v1, 'always')

@@ -19,8 +19,8 @@ import {
 } from '../kit/requests/settings'
 import { writeRequest } from '../kit/requests/wire'
 import { CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
-import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { watchedChainSetting } from '../kit/watch/settings'
+import { migrate } from './migrate'
 
 const SAMPLE_CALLBACK_GAS = 100_000
 const SAMPLE_WORDS = 2
@@ -38,15 +38,17 @@ function sampleRequest(beacon: Beacon, consumer: Hex, nowMs: number): Sighting<'
 
 const beaconLabel = (chain: string): string => (beaconOfChain(chain).isSimulated ? 'Demo (simulated)' : 'drand quicknet')
 
-const v1 = defineBrick({
+export default defineBrick({
   id: 'random-request',
-  version: 1,
+  version: 2,
+  migrate,
   kind: 'trigger',
   title: 'Random request',
   summary: 'Starts a run when a Chainlink VRF v2.5 consumer requests random words.',
   keywords: ['randomness', 'drand', 'quicknet', 'coordinator', 'requestrandomwords', 'lottery', 'dice', 'game', 'mint'],
   icon: 'dices',
   needs: [],
+  refusesExamples: true,
   config: z.object({ chain: watchedChainSetting(), consumers: consumersSetting(), ...requestPaceSettings() }),
   // This is the wait for the round of a request with three confirmations.
   source: { proofDelayMs: 69_000 },
@@ -115,8 +117,6 @@ const v1 = defineBrick({
     }
   },
 })
-
-export default followChainFinality(v1, 'confirmations')
 
 /** Returns the words that `Randomness.answer` passes to the consumer. `signature` is in its on-chain form of 128 bytes. */
 function wordsOf(signature: Hex, requestId: Hex, count: number): bigint[] {

@@ -4,10 +4,10 @@ import { chainName } from '../kit/chains/chain-names'
 import { readRequestLog, requestTopic } from '../kit/requests/read-log'
 import { checkRequestSettings, consumersText, lowerAddress, requestRows, requestWatchOf } from '../kit/requests/settings'
 import { CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
-import { followChainFinality } from '../kit/watch/follow-chain-finality'
 import { codes } from './codes'
 import { type RequestConfig, requestConfig } from './config'
 import { jobIdTopics } from './job-id'
+import { migrate } from './migrate'
 import { anyApiOutputs, functionsOutputs, outputsOf } from './outputs'
 import { minPaymentOf, sampleLog } from './sample'
 import { checkSource, sourceText } from './source'
@@ -15,15 +15,17 @@ import { checkSource, sourceText } from './source'
 const FUNCTIONS = { protocol: ['functions'] }
 const ANY_API = { protocol: ['any-api'] }
 
-const v1 = defineBrick({
+export default defineBrick({
   id: 'request',
-  version: 1,
+  version: 2,
+  migrate,
   kind: 'trigger',
   title: 'Request',
   summary: 'Starts a run when a contract sends a Functions or Any API request.',
   keywords: ['chainlink', 'functionsclient', 'chainlinkclient', 'direct request', 'directrequest', 'operator', 'consumer', 'on demand'],
   icon: 'plug',
   needs: [],
+  refusesExamples: true,
   config: requestConfig,
   settingConditions: {
     source: FUNCTIONS,
@@ -71,8 +73,6 @@ const v1 = defineBrick({
     return config.protocol === 'functions' ? functionsOutputs(config, sighting, explain) : anyApiOutputs(sighting)
   },
 })
-
-export default followChainFinality(v1, 'confirmations')
 
 function watchOf(config: RequestConfig): EventWatch {
   const { protocol, router, operator } = config

@@ -18,7 +18,6 @@ const CHAINS_WITHOUT_SAFE = ['eip155:420420419', 'eip155:420420417']
 
 /**
  * The templates’ placeholders. Two copies of a template with its job name would share their paid ids, and nobody has the recipients’ keys.
- * Only `job` is an error, because the other values compiled in earlier releases.
  */
 const SAMPLE = {
   safe: `0x${'5afe'.padStart(40, '0')}`,

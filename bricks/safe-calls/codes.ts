@@ -83,8 +83,7 @@ export const codes: Record<string, CodeEntry> = {
   },
   item_field_missing: {
     title: 'An item lacks a field',
-    cause:
-      'An item of the list has no value in the field that holds its id or an argument. Version 2 pays the other items, and version 1 none.',
+    cause: 'An item of the list has no value in the field that holds its id or an argument. The other items are paid.',
     remedy:
       'Check the field’s name in the settings, or leave such items out with a filter in JSON select’s path, or with “Rows where” in CSV.',
   },
@@ -95,7 +94,7 @@ export const codes: Record<string, CodeEntry> = {
   },
   item_id_repeated: {
     title: 'Two different items have the same id',
-    cause: 'The chain carries out each id once, so one of them would never be paid. Version 2 pays the other items, and version 1 none.',
+    cause: 'The chain carries out each id once, so one of them would never be paid. The other items are paid.',
     remedy: 'Choose an “Id field” that is unique, or correct the list.',
   },
   item_id_respelled: {
@@ -106,15 +105,12 @@ export const codes: Record<string, CodeEntry> = {
   },
   recipient_invalid: {
     title: 'A recipient cannot be paid',
-    cause:
-      'The recipient is the zero address, the Safe itself or the token’s contract. Version 2 pays the other items, and version 1 none.',
+    cause: 'The recipient is the zero address, the Safe itself or the token’s contract. The other items are paid.',
     remedy: 'Correct the recipient, or leave the item out with a filter in JSON select’s path, or with “Rows where” in CSV.',
   },
   too_many_calls: {
     title: 'The calls do not fit in one report',
-    cause:
-      'A report holds at most 50 calls and 9,000,000 gas. Version 1 needs one report for the whole list, including items that are already paid.',
-    remedy:
-      'Upgrade Safe calls to version 2, which splits a list. If the settings exceed a report, lower “Items per transaction” or the calls’ gas limits.',
+    cause: 'A report holds at most 50 calls and 9,000,000 gas. With these settings, it would exceed that.',
+    remedy: 'Lower “Items per transaction” or the calls’ gas limits.',
   },
 }

@@ -5,14 +5,14 @@ import { findOutdated } from '../kit/pay-list/reads'
 import type { ListColumns, PayList } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
 import { TEST_TOKEN_ADDRESS } from '../kit/safe/local-token'
-import type { RoundSettings, SafeCallsV2Config } from './config'
+import type { SafeCallsConfig } from './config'
 import { maxItemsOf } from './gas'
 import { LIST_PORT, readableCalls, valuesTakenBy } from './listed-calls'
 import { roundSourceOf } from './rounds'
 import type { Typed } from './values'
 
 /** Returns the arguments that come from a row. Those with decimals are amounts. */
-const rowArguments = (config: SafeCallsV2Config) =>
+const rowArguments = (config: SafeCallsConfig) =>
   readableCalls(config).flatMap((call) =>
     valuesTakenBy(call).flatMap((argument) => {
       const { source, name, shape, decimalsOf, setting } = argument
@@ -30,11 +30,8 @@ const rowArguments = (config: SafeCallsV2Config) =>
     }),
   )
 
-/** What differs between the versions that pay a list row by row. */
-export type ListRules = Pick<PayList, 'checksAssets' | 'dropsUnreadFields' | 'countsPayments'>
-
 /** Describes how the settings read a row. */
-export function payListOf(config: SafeCallsV2Config & RoundSettings): Omit<PayList, keyof ListRules> {
+export function payListOf(config: SafeCallsConfig): PayList {
   const { chain, confirmedList, caseSensitiveIds, optionalFields = [] } = config
   const all = rowArguments(config)
   const id = readItemField(config.idField)
@@ -47,7 +44,7 @@ export function payListOf(config: SafeCallsV2Config & RoundSettings): Omit<PayLi
     port: LIST_PORT,
     reads: { chain, id, fields: roundField ? [...fields, roundField] : fields, amounts },
     columns: { id, recipient: all.find(({ isAddress }) => isAddress)?.field, amount: amounts[0]?.field },
-    ...(config.rounds && { rounds: { namedBy: config.rounds, field: roundField, port: roundPort } }),
+    rounds: { namedBy: config.rounds, field: roundField, port: roundPort },
     confirmed: confirmedList && caseSensitiveIds ? { ...confirmedList, idCase: 'mixed' } : confirmedList,
     optionalFields,
     rowsPerReport: maxItemsOf(config),
@@ -56,7 +53,7 @@ export function payListOf(config: SafeCallsV2Config & RoundSettings): Omit<PayLi
 }
 
 /** Returns the settings that make the calls read these columns. Arguments that shared a column still do. */
-export function columnSettings(config: SafeCallsV2Config, chosen: ListColumns) {
+export function columnSettings(config: SafeCallsConfig, chosen: ListColumns) {
   const { columns } = payListOf(config)
   const changed = rowArguments(config).flatMap(({ field, path, isAddress }) => {
     const role = isAddress ? 'recipient' : 'amount'
@@ -70,16 +67,16 @@ export function columnSettings(config: SafeCallsV2Config, chosen: ListColumns) {
 }
 
 /** Returns the check of one item against the confirmation, which gives the item with plain amounts, or throws a `Fault`. */
-export function itemChecker(config: SafeCallsV2Config, rules: ListRules, items: readonly Typed[]): (item: Typed) => Typed {
+export function itemChecker(config: SafeCallsConfig, items: readonly Typed[]): (item: Typed) => Typed {
   const check = payRowChecker(
     items.map(({ value }) => value),
-    { ...payListOf(config), ...rules },
+    payListOf(config),
   )
   return (item) => ({ ...item, value: check(item.value) })
 }
 
 /** Warns of a list that nobody has confirmed with these settings. */
-export function checkConfirmation(config: SafeCallsV2Config): ConfigIssue[] {
+export function checkConfirmation(config: SafeCallsConfig): ConfigIssue[] {
   if (!config.forEach) return []
   const warning = { severity: 'warning', path: 'confirmedList' } as const
   if (!config.confirmedList) {

@@ -5,7 +5,7 @@ import { type FilterWarning, filterFieldsIn, type RowStep, type SettingFix, trac
 /** Warns of each earlier filter that passes items without its field, unless a run holds just the doubtful rows. */
 export function checkFilters(payer: RowStep, before: readonly RowStep[]): FilterWarning[] {
   const checked = traceFilterFields(payer, before)
-  // Only a list in version 2 has this setting.
+  // Only a list has this setting.
   const optional = payer.config && payer.brick.data?.payList?.(payer.config)?.optionalFields
   return before.flatMap(filterFieldsIn).flatMap(({ node, name, text, keys, isWanted, stricter }): FilterWarning[] => {
     const isChecked = keys !== undefined && checked.some((field) => field.node === node && field.name === name)
@@ -33,7 +33,7 @@ export const filterCodes: NonNullable<Brick['codes']> = {
   filter_passes_missing: {
     title: 'A filter before a payment passes items that lack its field',
     cause: 'A filter with != or ! passes every item without the field, so it stops working if the source renames or drops that field.',
-    remedy: 'Filter with == on the wanted value. If good rows lack the field, add it to “Optional fields” in version 2 of Safe calls.',
+    remedy: 'Filter with == on the wanted value. If good rows lack the field, add it to “Optional fields” in Safe calls.',
   },
   filter_field_missing: {
     title: 'A row lacks the field of its filter',

@@ -1,11 +1,8 @@
 import { type ConfigIssue, Fault } from '../kit'
 import { timeToInteger } from '../kit/type-facts/abi-integer'
 import { issueOfRefusal, readTypedInput, storedTextOf } from '../kit/typed-text'
-import type { CallSettings, SafeCallsConfig } from './config'
+import { type CallSettings, MAX_ARGUMENT_LENGTH, type SafeCallsConfig } from './config'
 import { type Argument, readableCalls, valuesTakenBy } from './listed-calls'
-
-/** The max length of a fixed argument, as typed and as stored. */
-export const MAX_ARGUMENT_LENGTH = 50_000
 
 interface FixedValue extends Pick<Argument, 'setting' | 'title' | 'shape'> {
   index: number
@@ -27,7 +24,7 @@ const fixedValuesOf = (config: SafeCallsConfig): FixedValue[] =>
     .filter(({ text }) => text.trim() !== '' && !text.includes('{{'))
 
 /** Reads each fixed value by its parameter’s type, and writes it in the spelling that the bundle holds. A refused value stays as it is. */
-export function withStoredTexts<Config extends SafeCallsConfig>(config: Config): Config {
+export function withStoredTexts(config: SafeCallsConfig): SafeCallsConfig {
   const values = fixedValuesOf(config)
   const calls = config.calls.map((call, index) => values.filter((value) => value.index === index).reduce(withStoredText, call))
   return { ...config, calls }

@@ -9,7 +9,7 @@ const MODULE_GAS = { report: 40_000, rule: 2000, call: 85_000 }
 /** The most gas for one report. It holds 50 token transfers. */
 export const MAX_REPORT_GAS = 9_000_000
 
-/** The gas that a list gets without “Max items”. Five times as much, which storage costs after Glamsterdam, still fits in a transaction. */
+/** The gas that a list gets without “Items per transaction”. Five times as much, which storage costs after Glamsterdam, still fits in a transaction. */
 const DEFAULT_LIST_GAS = 3_000_000
 
 /** Returns a call’s share of the report’s gas. The Safe’s proxy and the Safe each keep 1/64 of what they pass on (EIP-150). */

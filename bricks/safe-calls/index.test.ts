@@ -1,11 +1,10 @@
 import { type Hex, zeroAddress } from 'viem'
 import { describe, expect, it } from 'vitest'
-import { type Brick, parseType, type Value } from '../kit'
+import { parseType, type Value } from '../kit'
 import brick from '.'
 import { columnSettings } from './confirmed-list'
 import { hashName } from './item-id'
 import { checkPayday } from './payday'
-import v1 from './v1'
 
 const address = (byte: string): Hex => `0x${byte.repeat(20)}`
 const RUN: Hex = `0x${'11'.repeat(32)}`
@@ -13,9 +12,9 @@ const calls = [{ action: 'transfer', contract: address('70'), decimals: 6, allow
 const SETTINGS = { safe: address('5a'), job: 'payouts', forEach: true, idField: 'id', calls }
 const row = (id: Value, more: Record<string, Value> = {}) => ({ id, to: address('a1'), amount: '20', ...more })
 
-const callOf = (items: Value, settings: object = {}, version: Brick = brick) =>
-  version.settle?.call({
-    config: version.config.parse({ ...SETTINGS, ...settings }),
+const callOf = (items: Value, settings: object = {}) =>
+  brick.settle?.call({
+    config: brick.config.parse({ ...SETTINGS, ...settings }),
     inputs: { items },
     inputTypes: { items: parseType('json') },
     deployment: RUN,
@@ -26,11 +25,6 @@ const callOf = (items: Value, settings: object = {}, version: Brick = brick) =>
 const verdicts = (items: Value, settings?: object) => callOf(items, settings)?.list?.rows.map(({ id, refusal }) => refusal?.code ?? id)
 
 describe('a list', () => {
-  it('has the same job, keys and calls as in version 1', () => {
-    const items = [row(7), row('Inv-8 '), row('0xAB')]
-    expect(callOf(items)?.data).toBe(callOf(items, {}, v1)?.data)
-  })
-
   it.each([
     ['recipient_invalid', row('b', { to: zeroAddress })],
     ['bad_input', row('b', { to: 'ada.eth' })],
@@ -75,14 +69,6 @@ describe('another spelling of a listed id', () => {
     const ids = ['1.1', '1.10', '11', '110', '1-10', '11-0', '1 10']
     expect(verdicts(ids.map((id) => row(id)))).toEqual(ids)
   })
-})
-
-it('warns of version 1 only for a list', () => {
-  expect(v1.replaced.differs(v1.config.parse(SETTINGS))).toContain('more than 16 items, including paid ones')
-  expect(v1.replaced.differs(v1.config.parse({ ...SETTINGS, forEach: false }))).toBeUndefined()
-  expect(v1.replaced.differs(v1.config.parse({ ...SETTINGS, forEach: false }), {}, { isWired: () => true })).toContain(
-    'also reports failures',
-  )
 })
 
 describe('the reports of a list', () => {

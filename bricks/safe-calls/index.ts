@@ -1,58 +1,96 @@
-import * as z from 'zod'
-import { defineBrick } from '../kit'
-import { MAX_SIGNATURE_LENGTH, withShapes } from '../kit/abi/argument-ports'
-import { countedListSchema } from '../kit/pay-list/schema'
-import { callsSetting, roundSettings, safeCallsV2Config } from './config'
-import { columnSettings } from './confirmed-list'
-import { checkFixedValues, MAX_ARGUMENT_LENGTH, withStoredTexts } from './fixed-values'
-import { inputsOf, wiredArguments } from './listed-calls'
-import { replacedV2 } from './replaced-v2'
-import { checkRounds, roundCodes, roundInputs, settingsOfRounds } from './rounds'
-import v1 from './v1'
-import v2, { payingRows } from './v2'
+import { defineBrick, truncate } from '../kit'
+import { withShapes } from '../kit/abi/argument-ports'
+import { chainName } from '../kit/chains/chain-names'
+import { checkSafeCalls } from './check'
+import { codes } from './codes'
+import { type SafeCallsConfig, safeCallsConfig } from './config'
+import { checkConfirmation, columnSettings, confirmationCodes, payListOf } from './confirmed-list'
+import { filterCodes } from './filter-warning'
+import { checkFixedValues, withStoredTexts } from './fixed-values'
+import { inputsOf, LIST_PORT, readableCalls, wiredArguments } from './listed-calls'
+import { migrate } from './migrate'
+import { checkPayday } from './payday'
+import { checkRounds, ROUND_PORT, roundCodes, roundInputs, roundSourceOf, settingsOfRounds } from './rounds'
+import { readRows } from './rows'
+import { settingRoles } from './setting-roles'
+import { settle } from './settle'
 
-const { chain, safe, job, forEach, idField, ...otherSettings } = safeCallsV2Config.shape
+const FOR_LIST = { forEach: ['true'] }
+const ACTION_NAMES = { transfer: 'send tokens', pay: 'send coins', approve: 'approve' }
 
-const config = z
-  .object({
-    chain,
-    safe,
-    job,
-    forEach,
-    idField,
-    ...roundSettings.shape,
-    ...otherSettings,
-    calls: callsSetting({ signature: MAX_SIGNATURE_LENGTH, argument: MAX_ARGUMENT_LENGTH }),
-    confirmedList: countedListSchema.optional().meta({ ...otherSettings.confirmedList.meta() }),
-  })
-  .overwrite(withStoredTexts)
-
-const paying = payingRows({ checksAssets: true, dropsUnreadFields: true, countsPayments: true })
-
-/**
- * Version 3 reads typed text and wired JSON by each parameter’s type, can pay a list in rounds, and pays no row of another asset. Jobs,
- * and ids without a round, have the same hashes as in the earlier versions.
- */
 export default defineBrick({
-  ...v2,
-  settle: paying.settle,
+  id: 'safe-calls',
   version: 3,
-  earlier: [v1, { ...v2, replaced: replacedV2 }],
-  config,
-  settingConditions: { ...v2.settingConditions, rounds: { forEach: ['true'] }, roundField: { forEach: ['true'], rounds: ['column'] } },
-  codes: { ...v2.codes, ...roundCodes },
-  data: {
-    ...paying.data,
-    columnSettings: (settings, columns, rounds) => [...columnSettings(settings, columns), ...settingsOfRounds(settings, rounds)],
+  migrate,
+  kind: 'settle',
+  title: 'Safe calls',
+  summary: 'Pays each item of a list once, or makes ordered calls, from your Safe. Experimental.',
+  keywords: [
+    'pay',
+    'payment',
+    'payout',
+    'payroll',
+    'airdrop',
+    'batch',
+    'atomic',
+    'approve',
+    'deposit',
+    'payable',
+    'coins',
+    'gnosis',
+    'top up',
+    'send money',
+  ],
+  icon: 'vault',
+  needs: [],
+  config: safeCallsConfig.overwrite(withStoredTexts),
+  settingConditions: {
+    idField: FOR_LIST,
+    maxItems: FOR_LIST,
+    caseSensitiveIds: FOR_LIST,
+    optionalFields: FOR_LIST,
+    confirmedList: FOR_LIST,
+    rounds: FOR_LIST,
+    roundField: { ...FOR_LIST, rounds: ['column'] },
   },
-  inputs: (settings) =>
+  inputs: (config) =>
     withShapes(
-      { ...inputsOf(settings), ...roundInputs(settings) },
-      wiredArguments(settings).map(({ port, argument }) => ({ name: port, shape: argument.shape })),
+      { ...inputsOf(config), ...roundInputs(config) },
+      wiredArguments(config).map(({ port, argument }) => ({ name: port, shape: argument.shape })),
     ),
-  check(context) {
-    const refusals = checkFixedValues(context.config)
-    const others = v2.check?.(context) ?? []
-    return [...refusals, ...others.filter(({ path }) => !refusals.some((refusal) => refusal.path === path)), ...checkRounds(context.config)]
+  outputs: {},
+  check({ config, inputs, constants = {} }) {
+    const refusals = checkFixedValues(config)
+    const others = [...checkSafeCalls({ config, inputs, constants }), ...checkPayday(config, inputs), ...checkConfirmation(config)]
+    return [...refusals, ...others.filter(({ path }) => !refusals.some((refusal) => refusal.path === path)), ...checkRounds(config)]
   },
+  summaryPhrase: (config) => `${namesOf(config).join(', then ')} from your Safe${config.forEach ? ', once for each item of the list' : ''}`,
+  editor: {
+    subtitle: (config) => truncate(namesOf(config).join(', '), 60),
+    rows: (config) => [
+      { label: 'Chain', value: chainName(config.chain) },
+      { label: 'Job', value: config.job.trim() || 'not set' },
+      config.forEach
+        ? { label: 'Once per', value: `${config.idField.trim() || 'not set'}${roundSourceOf(config) ? ' and round' : ''}` }
+        : { label: 'Calls', value: `${config.calls.length}` },
+    ],
+    autoWireHints: { first: 'summary' },
+    searchPresets: [{ terms: ['pay each', 'pay a list', 'payouts', 'payroll', 'airdrop'], settings: { forEach: true } }],
+  },
+  codes: { ...codes, ...filterCodes, ...confirmationCodes, ...roundCodes },
+  data: {
+    settingRoles,
+    payList: (config) => (config.forEach ? payListOf(config) : undefined),
+    columnSettings: (config, columns, rounds) => [...columnSettings(config, columns), ...settingsOfRounds(config, rounds)],
+    previewRows: (config, rows, filterFields = []) =>
+      readRows({ config, inputs: { [LIST_PORT]: rows, [ROUND_PORT]: 'this round' }, inputTypes: {}, filterFields }),
+  },
+  settle,
 })
+
+function namesOf(config: SafeCallsConfig): string[] {
+  const readable = readableCalls(config)
+  return config.calls.map(({ action }, at) =>
+    action === 'function' ? `call ${readable.find(({ index }) => index === at)?.name ?? 'a function'}` : ACTION_NAMES[action],
+  )
+}

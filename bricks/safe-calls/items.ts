@@ -5,7 +5,7 @@ import { isJsonObject } from '../kit/json/json-fields'
 import { readItemField } from '../kit/safe/argument-source'
 import { lowerHex, type SafeCall } from '../kit/safe/payload'
 import type { SafeCallsConfig } from './config'
-import { gasOf, itemsThatFit, maxItemsOf } from './gas'
+import { gasOf } from './gas'
 import { canonicalId, hashName } from './item-id'
 import { ID_PORT, LIST_PORT, type ListedCall, readCalls } from './listed-calls'
 import { hasId } from './payday'
@@ -19,31 +19,20 @@ export interface EncodedItem extends AccountItem {
 type Context = Pick<SettleContext<SafeCallsConfig>, 'config' | 'inputs' | 'inputTypes'>
 
 /**
- * Encodes the calls of each item, in order. An item that is listed twice is kept once. A payment of zero is left out, and so is an item
- * that has no other call, whose id then stays unused.
- * @throws {Fault} with the item named.
+ * Encodes the calls of a run without a list, as its only item. A payment of zero is left out. If no other call remains, there is no item,
+ * and the id stays unused.
+ * @throws {Fault} with the call named.
  */
-export function encodeItems(context: Context): EncodedItem[] {
+export function encodeSingleItem(context: Context): EncodedItem[] {
   const { config, inputs, inputTypes } = context
-  const calls = readCalls(config)
-  const byKey = new Map<Hex, EncodedItem>()
-  for (const [index, item] of (config.forEach ? listOf(context) : [undefined]).entries()) {
-    const id = naming(item ? `Item ${index + 1} of the list` : 'The input Id', () => idOf(context, item))
-    const subject = id === undefined ? 'Call' : `Item “${truncate(id, 70)}”, call`
-    const encoded = calls.flatMap((call) =>
-      naming(`${subject} ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes, item }, config)),
-    )
-    const key = id === undefined ? zeroHash : hashName(id)
-    const earlier = byKey.get(key)
-    if (earlier && textOf(earlier.calls) !== textOf(encoded))
-      throw new Fault('item_id_repeated', `The list has the id “${id}” twice, with different content. The second is item ${index + 1}.`, {
-        remedy: 'Each id is paid once. Choose an “Id field” that is unique, or correct the list.',
-      })
-    byKey.set(key, { ...(id !== undefined && { id }), key, calls: encoded })
-  }
-  const items = [...byKey.values()].filter((item) => item.calls.length > 0)
-  refuseTooMany(config, items)
-  return items
+  const listed = readCalls(config)
+  const id = naming('The input Id', () => idOf(context, undefined))
+  const subject = id === undefined ? 'Call' : `Item “${truncate(id, 70)}”, call`
+  const calls = listed.flatMap((call) =>
+    naming(`${subject} ${call.index + 1} (${call.name})`, () => encodeCall(call, { inputs, inputTypes }, config)),
+  )
+  if (calls.length === 0) return []
+  return [id === undefined ? { key: zeroHash, calls } : { id, key: hashName(id), calls }]
 }
 
 /** Returns the key of each listed id, whether or not its item can be encoded. It is undefined for an item or a single payment without a valid id. */
@@ -114,20 +103,6 @@ export function refuseRecipient(recipient: Plain | undefined, safe: string, toke
       remedy:
         'Correct the recipient, or leave the item out with a filter in JSON select’s path, such as $[?@.id != "inv-7"], or with “Rows where” in CSV.',
     })
-}
-
-function refuseTooMany(config: SafeCallsConfig, items: readonly EncodedItem[]): void {
-  const max = maxItemsOf(config)
-  const first = items[max]
-  if (!first) return
-  const fit = itemsThatFit(config)
-  throw new Fault(
-    'too_many_calls',
-    `The list has ${items.length} items, and one report holds ${max}. The first that does not fit is “${first.id}”. Nothing is paid.`,
-    {
-      remedy: `Items that are already paid count too. ${fit > max ? `Raise “Max items” to at most ${fit}, or upgrade` : 'Upgrade'} Safe calls to version 2, which pays a long list in several transactions and keeps the paid ids.`,
-    },
-  )
 }
 
 /** Puts the item and the call before the message of a fault. */

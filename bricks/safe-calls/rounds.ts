@@ -5,33 +5,31 @@ import type { ListRounds } from '../kit/pay-list/schema'
 import { readItemField } from '../kit/safe/argument-source'
 import { canonicalRound } from '../kit/safe/round-id'
 import { lowerCase } from '../kit/standards/unicode/mappings'
-import type { RoundSettings, SafeCallsConfig } from './config'
+import type { SafeCallsConfig } from './config'
 import { readableCalls, wiredArguments } from './listed-calls'
 import { fieldOf, inputAt, type Scope, type Typed } from './values'
 
 export const ROUND_PORT = 'round'
 
-type Config = SafeCallsConfig & RoundSettings & { caseSensitiveIds?: boolean }
-
 /** Returns where the name of a round comes from, if the list is paid in rounds. */
-export function roundSourceOf({ forEach, rounds, roundField = '' }: Config): RoundSource | undefined {
+export function roundSourceOf({ forEach, rounds, roundField }: SafeCallsConfig): RoundSource | undefined {
   if (!forEach) return undefined
   if (rounds === 'form') return { input: ROUND_PORT }
   return rounds === 'column' ? { field: readItemField(roundField) } : undefined
 }
 
 /** Returns the input that takes the name of the round, if there is one. */
-export const roundInputs = (config: Config): Record<string, InputPort> =>
+export const roundInputs = (config: SafeCallsConfig): Record<string, InputPort> =>
   roundSourceOf(config)?.input ? { [ROUND_PORT]: { title: 'Round', accepts: ['text'] } } : {}
 
 /** Returns the round that the input names for the whole list, if the settings take it from there. @throws {Fault} */
-export function roundOfInput({ config, inputs, inputTypes }: Scope & { config: Config }): string | undefined {
+export function roundOfInput({ config, inputs, inputTypes }: Scope & { config: SafeCallsConfig }): string | undefined {
   const port = roundSourceOf(config)?.input
   return port && canonicalRound(String(inputAt(inputs, inputTypes, port).value))
 }
 
 /** Returns the round that a row names in its column, if the settings take it from there. @throws {Fault} */
-export function roundOfItem(config: Config, item: Typed): string | undefined {
+export function roundOfItem(config: SafeCallsConfig, item: Typed): string | undefined {
   const field = roundSourceOf(config)?.field
   if (field === undefined) return undefined
   const { value } = fieldOf(item, field)
@@ -73,7 +71,7 @@ function refuseTogether(id: string, same: readonly AccountRow[]): Pick<AccountRo
 }
 
 /** Returns the settings that must change to pay in these rounds. */
-export function settingsOfRounds(config: Config, rounds: ListRounds | undefined): { path: string[]; value: string }[] {
+export function settingsOfRounds(config: SafeCallsConfig, rounds: ListRounds | undefined): { path: string[]; value: string }[] {
   if (!rounds) return []
   const { namedBy, field } = rounds
   const changes: { path: string[]; value: string }[] = namedBy === config.rounds ? [] : [{ path: ['rounds'], value: namedBy }]
@@ -82,7 +80,7 @@ export function settingsOfRounds(config: Config, rounds: ListRounds | undefined)
 }
 
 /** Warns of a list whose only id is an address that its calls go to. */
-export function warnOfRecipientIds(config: Config): { code: string; path: string; message: string } | undefined {
+export function warnOfRecipientIds(config: SafeCallsConfig): { code: string; path: string; message: string } | undefined {
   if (!config.forEach || roundSourceOf(config)) return undefined
   // CSV finds a column in any case.
   const idField = lowerCase(readItemField(config.idField))
@@ -90,16 +88,15 @@ export function warnOfRecipientIds(config: Config): { code: string; path: string
     .flatMap(({ args }) => args)
     .some(({ shape, source }) => shape.kind === 'address' && source.from === 'item' && lowerCase(source.field) === idField)
   if (!isRecipient) return undefined
-  const step = config.rounds ? 'set' : 'upgrade Safe calls to version 3, and set'
   return {
     code: 'payment_may_be_skipped',
-    path: config.rounds ? 'rounds' : 'idField',
-    message: `Each address is paid only once, ever, because the recipient is this list’s only id. Later runs skip it, even in another month. To pay the same addresses again, ${step} “Rounds”: you name each round in a Form, or a column of the list names it.`,
+    path: 'rounds',
+    message: `Each address is paid only once, ever, because the recipient is this list’s only id. Later runs skip it, even in another month. To pay the same addresses again, set “Rounds”: you name each round in a Form, or a column of the list names it.`,
   }
 }
 
 /** Checks the settings of rounds. The compiler checks what is wired to them. */
-export function checkRounds(config: Config): ConfigIssue[] {
+export function checkRounds(config: SafeCallsConfig): ConfigIssue[] {
   const source = roundSourceOf(config)
   if (!source) return []
   const issues: ConfigIssue[] = []

@@ -5,8 +5,8 @@ import { checkFilterFields } from '../kit/pay-list/filters'
 import { readItemField } from '../kit/safe/argument-source'
 import { idInRound } from '../kit/safe/round-id'
 import { foldId, respelledRefusal } from '../kit/safe/spelling'
-import type { SafeCallsV2Config } from './config'
-import { itemChecker, type ListRules, payListOf } from './confirmed-list'
+import type { SafeCallsConfig } from './config'
+import { itemChecker, payListOf } from './confirmed-list'
 import { canonicalId, hashName } from './item-id'
 import { encodeCall, listOf, naming, textOf } from './items'
 import { type ListedCall, readCalls } from './listed-calls'
@@ -14,21 +14,21 @@ import { refuseRepeatedInRound, roundOfInput, roundOfItem, roundSourceOf } from 
 import { fieldOf, type Typed } from './values'
 
 /** What the rows of a list are read from. */
-export type RowContext = Pick<SettleContext<SafeCallsV2Config>, 'config' | 'inputs' | 'inputTypes' | 'filterFields'>
+export type RowContext = Pick<SettleContext<SafeCallsConfig>, 'config' | 'inputs' | 'inputTypes' | 'filterFields'>
 
 /**
  * Reads each row of the list independently, so a row that cannot be paid has a refusal and holds up no other. A row that is listed twice is
  * kept once, except in a round, and one that pays zero is left out.
  * @throws {Fault} if the input is not a list, or if no row has an id, which points to a wrong setting.
  */
-export function readRows(context: RowContext, rules: ListRules): AccountRow[] {
+export function readRows(context: RowContext): AccountRow[] {
   const calls = readCalls(context.config)
   const items = listOf(context)
-  const check = itemChecker(context.config, rules, items)
+  const check = itemChecker(context.config, items)
   const round = roundOfInput(context)
   const listed = items.map((item, index) => readRow({ ...context, round }, calls, item, index, check))
   const { columns } = payListOf(context.config)
-  const rows = rules.checksAssets && columns.id === columns.recipient ? separateOtherAssets(listed) : listed
+  const rows = columns.id === columns.recipient ? separateOtherAssets(listed) : listed
   const refusal = rows.every(({ id }) => id === undefined) ? rows[0]?.refusal : undefined
   if (refusal) throw new Fault(refusal.code, refusal.message, { remedy: refusal.remedy })
   // An id in a round has only one spelling.

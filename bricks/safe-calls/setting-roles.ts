@@ -1,9 +1,9 @@
 import type { SettingRoles } from '../kit/definition/data'
 import { readItemField } from '../kit/safe/argument-source'
-import type { SafeCallsConfig, SafeCallsV2Config } from './config'
+import type { SafeCallsConfig } from './config'
 
 /** The job, the ids and the calls’ arguments are the content. The allowances are left to the check of what the Safe has granted. */
-export function settingRoles(config: SafeCallsConfig & Partial<SafeCallsV2Config>): SettingRoles {
+export function settingRoles(config: SafeCallsConfig): SettingRoles {
   const { calls, period: _period, maxItems, caseSensitiveIds, optionalFields, confirmedList, ...content } = config
   return {
     content: {

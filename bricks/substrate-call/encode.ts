@@ -5,7 +5,6 @@ import { type CallName, type CallPayload, writeCallPayload } from '../kit/substr
 import { callRefused, whyCallRefused, whyValuesRefused } from '../kit/substrate/call-payload-rules'
 import { readCallValues } from '../kit/substrate/call-payload-values'
 import { encodeArguments } from '../kit/substrate/fields'
-import type { ArgumentTextReader } from '../kit/substrate/read-argument'
 import { argumentValues } from '../kit/substrate/settings'
 import { REMOTE_CALL, readRemoteAccount, type SubstrateCallConfig } from './config'
 import { encodeTransact, type Transact, XCM_SEND } from './transact'
@@ -15,18 +14,17 @@ export const callNameOf = ({ mode, entry }: SubstrateCallConfig): CallName | und
   mode === 'transact' ? XCM_SEND : (entry ?? undefined)
 
 /** Returns the report’s payload. @throws {Fault} `bad_argument`, `call_refused`. */
-export function encodePayload(config: SubstrateCallConfig, inputs: PortValues, readText: ArgumentTextReader): Hex {
+export function encodePayload(config: SubstrateCallConfig, inputs: PortValues): Hex {
   const onBehalfOf = parseAccount(config.onBehalfOf)
-  const call =
-    config.mode === 'transact' ? { ...XCM_SEND, ...encodeTransact(transactOf(config, inputs)) } : encodeEntry(config, inputs, readText)
+  const call = config.mode === 'transact' ? { ...XCM_SEND, ...encodeTransact(transactOf(config, inputs)) } : encodeEntry(config, inputs)
   return writeCallPayload({ ...call, ...(onBehalfOf && { onBehalfOf }) })
 }
 
-function encodeEntry(config: SubstrateCallConfig, inputs: PortValues, readText: ArgumentTextReader): CallPayload {
+function encodeEntry(config: SubstrateCallConfig, inputs: PortValues): CallPayload {
   const { entry } = config
   if (entry?.kind !== 'call')
     throw new Fault('entry_not_chosen', 'No call is chosen.', { remedy: 'Choose a call in the brick’s settings.' })
-  const bytes = encodeArguments(entry, argumentValues(config, readText, inputs), config.amounts)
+  const bytes = encodeArguments(entry, argumentValues(config, inputs), config.amounts)
   const { meaning, choices } = readCallValues(entry, bytes)
   const refusal = whyCallRefused(entry) ?? whyValuesRefused(choices)
   if (refusal) throw callRefused(entry, refusal)

@@ -3,7 +3,7 @@ import { isJsonObject } from '../kit/json/json-fields'
 import { memberOf } from '../kit/substrate/encode'
 import { entryName } from '../kit/substrate/excerpt-schema'
 import { decodeResults, encodeField, type Field, resultsOf } from '../kit/substrate/fields'
-import type { ArgumentTextReader } from '../kit/substrate/read-argument'
+import { readArgument } from '../kit/substrate/read-argument'
 import { eventOf, type SubstrateEventConfig } from './config'
 
 /** The condition on one field. */
@@ -27,7 +27,7 @@ export const badFilter = (name: string, why: string): Fault =>
   new Fault('bad_event_filter', `The filter on “${name}” ${why}.`, { remedy: 'Correct or remove it under “Filter”.' })
 
 /** Parses the filters of the settings, by field name. A filter on an unknown field is an error, since it would let every event pass. */
-export function conditionsOf(config: SubstrateEventConfig, readText: ArgumentTextReader): Map<string, Condition> {
+export function conditionsOf(config: SubstrateEventConfig): Map<string, Condition> {
   const entry = eventOf(config)
   const fields = resultsOf(entry, config.amounts)
   return new Map(
@@ -37,7 +37,7 @@ export function conditionsOf(config: SubstrateEventConfig, readText: ArgumentTex
         const field = fields.find((one) => one.name === name)
         const fieldNames = fields.map((one) => one.name).join(', ') || 'none'
         if (!field) throw badFilter(name, `names no field of ${entryName(entry)}, which has ${fieldNames}`)
-        return [name, readCondition(config, field, text.trim(), readText)]
+        return [name, readCondition(config, field, text.trim())]
       }),
   )
 }
@@ -57,14 +57,14 @@ const anyOf = (all: readonly Condition[]): Condition => ({
 const allOf = (all: readonly Condition[]): Condition => ({ ...anyOf(all), holds: (value) => all.every((one) => one.holds(value)) })
 
 /** Parses `a`, `a, b` and `!= a, b`. Numbers also take `>= a` and `a..b`, joined by `and` and `or`. @throws {Fault} `bad_event_filter`. */
-function readCondition(config: SubstrateEventConfig, field: Field, text: string, readText: ArgumentTextReader): Condition {
+function readCondition(config: SubstrateEventConfig, field: Field, text: string): Condition {
   const { kind } = field.wire.kind === 'optional' ? field.wire.of : field.wire
   const fail = (why: string) => badFilter(field.name, why)
 
   function literal(item: string): Value {
     if (item.trim() === '') throw fail('lacks a value')
     try {
-      return normalise(config, field, readText(eventOf(config), field, item.trim()))
+      return normalise(config, field, readArgument(eventOf(config), field, item.trim()))
     } catch (error) {
       throw fail(`is invalid: ${Fault.from(error).message.replace(/^The argument |\.$/g, '')}`)
     }

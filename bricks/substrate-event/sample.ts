@@ -2,7 +2,6 @@ import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
 import { Fault, type Json, type SightedEvent } from '../kit'
 import { membersOf, type ScaleType, typeAt } from '../kit/substrate/excerpt-schema'
 import { encodeField, type Field, resultsOf } from '../kit/substrate/fields'
-import type { ArgumentTextReader } from '../kit/substrate/read-argument'
 import { eventOf, type SubstrateEventConfig } from './config'
 import { badFilter, type Condition, conditionsOf, normalise } from './filter'
 
@@ -10,9 +9,9 @@ import { badFilter, type Condition, conditionsOf, normalise } from './filter'
 const LIMITS = { depth: 24, parts: 2_000 }
 
 /** Generates an event that passes the filter. @throws {Fault} `bad_event_filter`, also if no value passes. */
-export function sampleEvent(config: SubstrateEventConfig, readText: ArgumentTextReader): SightedEvent {
+export function sampleEvent(config: SubstrateEventConfig): SightedEvent {
   const entry = eventOf(config)
-  const conditions = conditionsOf(config, readText)
+  const conditions = conditionsOf(config)
   const encoded = resultsOf(entry, config.amounts).map((field, position) =>
     encodeField(entry, field, sampleField(config, field, position, conditions.get(field.name)), config.amounts),
   )

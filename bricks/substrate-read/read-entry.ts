@@ -4,7 +4,6 @@ import { type ExecuteContext, Fault, type Hex, hexLike, type PinnedBlock, type P
 import { withBigIntegersOf } from '../kit/substrate/big-integers'
 import { type Excerpt, entryName, excerptSchema } from '../kit/substrate/excerpt-schema'
 import { checkCompatible, decodeResults, encodeArguments } from '../kit/substrate/fields'
-import type { ArgumentTextReader } from '../kit/substrate/read-argument'
 import { argumentValues } from '../kit/substrate/settings'
 import { storageKeyOf } from '../kit/substrate/storage-key'
 import { requestParsed } from './ask-node'
@@ -23,7 +22,6 @@ export async function readEntry(
   { config, inputs, host, explain }: ExecuteContext<SubstrateReadConfig, 'chain'>,
   stored: Excerpt,
   block: PinnedBlock,
-  readText: ArgumentTextReader,
 ): Promise<PortValues> {
   const { kind, pallet, name } = stored
   const { excerpt: served, constant } = await requestParsed(host.chain, config, excerptResult, 'phat_getExcerpt', [
@@ -37,7 +35,7 @@ export async function readEntry(
     excerpt,
     ports.map(({ field }) => field.name),
   )
-  const values = argumentValues(config, readText, inputs, OWN_INPUTS)
+  const values = argumentValues(config, inputs, OWN_INPUTS)
   let bytes: Hex | null
   if (excerpt.kind === 'storage') {
     const key = storageKeyOf(excerpt, values, config.amounts)

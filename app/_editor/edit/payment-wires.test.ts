@@ -26,7 +26,7 @@ const fetched = graphOf(
     fetch: ['http-fetch@6', { url: 'https://pay.test/' }],
     select: ['json-select@6', { path: '$.payouts' }],
     agree: ['identical@1'],
-    pay: ['safe-calls@1'],
+    pay: ['safe-calls@3'],
     tell: ['notify@1'],
   },
   [
@@ -74,7 +74,7 @@ it('chooses no id when a brick is dropped on a wire, added before the input, or 
   expect(wireToBrick(context, { ...id, direction: 'to' }, 'fetch')).toHaveProperty('reason')
   expect(removeKeepingWires(fetched, new Set(['agree']), context.views).joined).toEqual([{ from: text.from, to: id }])
   const joined = graphOf(
-    { form: ['form@1'], name: ['text-template@3', { template: 'n{{a}}', inputs: { a: 'decimal' } }], pay: ['safe-calls@1'] },
+    { form: ['form@1'], name: ['text-template@3', { template: 'n{{a}}', inputs: { a: 'decimal' } }], pay: ['safe-calls@3'] },
     ['form.value > name.a', 'name.value > pay.onceId'],
   )
   expect(removeKeepingWires(joined, new Set(['name']), contextOf(joined).views).joined).toEqual([])

@@ -10,7 +10,6 @@ import { assetHubEntry } from '@/bricks/kit/substrate/asset-hub.fixture'
 import { checkedCallData } from '@/bricks/kit/substrate/call-payload-data'
 import { excerptOf } from '@/bricks/kit/substrate/excerpt'
 import type { Metadata } from '@/bricks/kit/substrate/metadata'
-import { readArgument } from '@/bricks/kit/substrate/read-argument'
 import { substrateCallConfig } from '@/bricks/substrate-call/config'
 import { encodePayload } from '@/bricks/substrate-call/encode'
 import substrateRead from '@/bricks/substrate-read'
@@ -45,7 +44,7 @@ beforeAll(async () => {
 })
 afterAll(() => node.close())
 
-const payloadOf = (config: object, inputs: PortValues = {}) => encodePayload(substrateCallConfig.parse(config), inputs, readArgument)
+const payloadOf = (config: object, inputs: PortValues = {}) => encodePayload(substrateCallConfig.parse(config), inputs)
 
 function simulate(payload: Hex) {
   const { id } = node.settings

@@ -83,21 +83,16 @@ test.each([
 })
 
 test('a list that can take several transactions states the items of one', () => {
-  const itemsOf = (version: number) => {
-    const { content } = bundleOf(payListGraph('https://api.example.com', undefined, version))
-    return costsOf({ ...writing, content, targets: [{ node: 'pay', chain: 'eip155:1', feed: null }] }, [chain('eip155:1', '1')])[0]
-      ?.itemsPerWrite
-  }
-  expect([itemsOf(1), itemsOf(2)]).toEqual([undefined, 16])
+  const { content } = bundleOf(payListGraph('https://api.example.com'))
+  const [cost] = costsOf({ ...writing, content, targets: [{ node: 'pay', chain: 'eip155:1', feed: null }] }, [chain('eip155:1', '1')])
+  expect(cost?.itemsPerWrite).toBe(16)
 })
 
 test('a confirmed list counts all of its transactions in the first run, the day and the month', () => {
   const costOf = (payments?: number, runsPerDay = 1) => {
     const reads = { chain: 'eip155:31337', id: 'id', fields: ['to'], amounts: [{ field: 'amount', token: TOKEN, decimals: 6 }] }
     const confirmedList = payments && { ...reads, currency: [], idCase: 'mixed', payments }
-    const { content } = bundleOf(
-      payListGraph('https://api.example.com', { ...payListSettings(), ...(confirmedList && { confirmedList }) }, 3),
-    )
+    const { content } = bundleOf(payListGraph('https://api.example.com', { ...payListSettings(), ...(confirmedList && { confirmedList }) }))
     const targets = [{ node: 'pay', chain: 'eip155:1', feed: null }]
     return costsOf({ ...writing, content, targets, runsPerDay, hasOperators: true }, [chain('eip155:1', '1')])[0]
   }

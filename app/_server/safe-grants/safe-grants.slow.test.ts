@@ -342,7 +342,7 @@ test('a list is refused under another job name until that is confirmed, but an u
       {
         start: ['manual@1'],
         rows: ['constant@1', { type: 'json', value: rows }],
-        pay: ['safe-calls@1', { ...payListSettings(addresses()), job }],
+        pay: ['safe-calls@3', { ...payListSettings(addresses()), job }],
       },
       ['start.run > pay.run', 'rows.value > pay.items'],
     )

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { amountScales, isNonAmountName, wronglyScaledFields } from './amount-fields'
+import { amountScales, isNonAmountName } from './amount-fields'
+import { decimalsOfNonAmounts } from './migrate'
 import { readEvent, readFunction } from './signature'
 import { fieldsOf, scaleOfField } from './values'
 
@@ -44,5 +45,5 @@ it('decides for each field of a struct', () => {
   expect(fieldsOf(inputs, { order: { id: 7n, amounts: [1_500_000n] } }, amountScales(inputs, settings))).toEqual({
     order: { id: '7', amounts: ['1.5'] },
   })
-  expect(wronglyScaledFields(inputs, settings)).toMatchObject([{ name: 'id' }])
+  expect(Object.keys(decimalsOfNonAmounts(inputs, settings))).toEqual(['id'])
 })

@@ -1,5 +1,5 @@
 import type { NamedAbiParameter } from './signature'
-import { type Decimals, rangeOf, scaleOfField } from './values'
+import { type Decimals, rangeOf } from './values'
 
 /** Nouns that name an identifier, a counter, a point in time or a code. */
 const NOT_AMOUNTS = new Set(
@@ -81,10 +81,4 @@ export function amountScales(fields: readonly NamedAbiParameter[], { decimals, d
     return 10n ** BigInt(decimals) < limitOf(field) && !isBesideAmount
   }
   return { decimals, decimalsOf, isAmount }
-}
-
-/** Returns the fields that `decimals` would scale if it applied to every integer, and that {@link amountScales} leaves whole. */
-export function wronglyScaledFields(fields: readonly NamedAbiParameter[], { decimals, decimalsOf }: Decimals): NamedAbiParameter[] {
-  const scales = amountScales(fields, { decimals, decimalsOf })
-  return integerFields(fields).filter((field) => scaleOfField(field, scales) !== scaleOfField(field, { decimals, decimalsOf }))
 }

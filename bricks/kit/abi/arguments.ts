@@ -31,28 +31,21 @@ export interface WiredArguments {
   inputTypes?: InputTypes | undefined
 }
 
-/** How a brick version reads the arguments of a contract’s view function, or the values of an event’s indexed parameters. */
-export interface ArgumentReader {
-  /** Returns a parameter’s input port. It is optional if `args` has a text for the parameter. */
-  portOf(parameter: NamedAbiParameter, args: ArgumentSettings['args']): InputPort
-  /** Returns the values to encode, in the order of the parameters. @throws {Fault} for a missing value, or one that does not fit. */
-  read(parameters: readonly NamedAbiParameter[], settings: ArgumentSettings, wired?: WiredArguments): unknown[]
-  /** Checks the texts under “Arguments”. Each is tried alone, because the others may be wired. */
-  check(parameters: readonly NamedAbiParameter[], settings: ArgumentSettings): ConfigIssue[]
-}
-
 /** Returns the shape of a parameter. The fields of its tuples have the same names as on wires, because they are all named already. */
 export const shapeOfParameter = (parameter: NamedAbiParameter): Shape => readAbiShape(parameter.type, parameter)
 
-/** Reads each argument by its parameter’s type. */
-export const argumentReader: ArgumentReader = {
-  portOf,
-  read: (parameters, settings, wired = { inputs: {} }) => parameters.map((parameter) => readArgument(parameter, settings, wired)),
-  check: (parameters, settings) =>
-    parameters.filter(({ name }) => Object.hasOwn(settings.args, name)).flatMap((parameter) => checkArgument(parameter, settings)),
-}
+/** Returns the values to encode, in the order of the parameters. @throws {Fault} for a missing value, or one that does not fit. */
+export const readArguments = (
+  parameters: readonly NamedAbiParameter[],
+  settings: ArgumentSettings,
+  wired: WiredArguments = { inputs: {} },
+): unknown[] => parameters.map((parameter) => readArgument(parameter, settings, wired))
 
-/** Encodes the calldata of a function call. `values` come from {@link ArgumentReader.read}. */
+/** Checks the texts under “Arguments”. Each is tried alone, because the others may be wired. */
+export const checkArguments = (parameters: readonly NamedAbiParameter[], settings: ArgumentSettings): ConfigIssue[] =>
+  parameters.filter(({ name }) => Object.hasOwn(settings.args, name)).flatMap((parameter) => checkArgument(parameter, settings))
+
+/** Encodes the calldata of a function call. `values` come from {@link readArguments}. */
 export function encodeCall({ name, inputs }: ReadFunction, values: unknown[]): `0x${string}` {
   const parameters: readonly AbiParameter[] = inputs
   const abi = [{ type: 'function', name, inputs: parameters, outputs: [], stateMutability: 'view' }] as const
@@ -69,7 +62,8 @@ function checkArgument(parameter: NamedAbiParameter, settings: ArgumentSettings)
   }
 }
 
-function portOf(parameter: NamedAbiParameter, args: ArgumentSettings['args']): InputPort {
+/** Returns a parameter’s input port. It is optional if `args` has a text for the parameter. */
+export function argumentPortOf(parameter: NamedAbiParameter, args: ArgumentSettings['args']): InputPort {
   const shape = shapeOfParameter(parameter)
   const accepts = shape.kind === 'integer' ? ['decimal', 'price', 'time'] : [wireOf(parameter)]
   return withShape({ title: parameter.name, accepts, ...(Object.hasOwn(args, parameter.name) && { optional: true }) }, shape)
@@ -98,7 +92,7 @@ function wiredValueOf(name: string, { inputs, inputTypes = {} }: WiredArguments)
 function typedValueOf(parameter: NamedAbiParameter, { args }: ArgumentSettings): { type: WireType; value: Value } {
   const { name } = parameter
   const text = Object.hasOwn(args, name) ? args[name] : undefined
-  if (text !== undefined) return readTypedInput(portOf(parameter, args), text)
+  if (text !== undefined) return readTypedInput(argumentPortOf(parameter, args), text)
   throw new Fault('input_missing', `No value arrived at “${name}”.`, { remedy: `Wire a value to ${name}, or set it under “Arguments”.` })
 }
 

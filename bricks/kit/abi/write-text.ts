@@ -25,11 +25,10 @@ export function withShortText(where: string, shape: Shape, type: WireType | unde
   })
 }
 
-/** Warns of fixed texts at `bytes32` parameters that are probably mistyped. `refusedAs` is the severity of one that no run can encode. */
+/** Warns of fixed texts at `bytes32` parameters that are probably mistyped. One that no run can encode is an error. */
 export function checkShortTexts(
   parameters: readonly Parameter[],
   { inputs, constants = {} }: { inputs: InputTypes; constants?: Readonly<Record<string, string>> },
-  refusedAs: 'error' | 'warning',
 ): ConfigIssue[] {
   return parameters.flatMap(({ name, shape }) => {
     const [type, constant] = Object.hasOwn(constants, name) ? [inputs[name], constants[name]] : []
@@ -41,7 +40,7 @@ export function checkShortTexts(
       const shown = String(text).length > 24 ? `${truncate(String(text), 24)}…` : text
       const subject = `“${shown}” at the bytes32 “${name}${type.kind === 'list' ? `[${index}]` : ''}”`
       const message = `${diagnosis.isEncoded ? `${subject} is sent as text` : `Every run will be refused because of ${subject}`}: ${diagnosis.advice}`
-      return [{ code: 'bytes32_suspect', severity: diagnosis.isEncoded ? 'warning' : refusedAs, port: name, message }]
+      return [{ code: 'bytes32_suspect', severity: diagnosis.isEncoded ? 'warning' : 'error', port: name, message }]
     })
   })
 }

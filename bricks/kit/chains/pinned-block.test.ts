@@ -8,7 +8,7 @@ import { FINALITY_METHOD } from './chain-finality'
 import { blockReads, blockSettings, chainLimits, checkBlock, pinBlock } from './pinned-block'
 
 const ask: ChainRequestOptions = { chain: 'eip155:1', timeoutMs: 1000, retries: 1, backoffMs: 100, maxBytes: 10_000 }
-const settings = (given: Record<string, unknown> = {}) => z.object(blockSettings()).parse(given)
+const settings = (given: Record<string, unknown> = {}) => z.object(blockSettings()).parse({ finality: 'finalized', ...given })
 const hashOf = (number: number) => `0x${number.toString(16).padStart(64, '0')}`
 
 /** A chain whose block n has the time `timesS[n]`; its last block is `latest`, and `finalized` is some blocks behind. */

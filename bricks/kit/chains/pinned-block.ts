@@ -14,8 +14,6 @@ export const BLOCK_CHOICES = ['final-at-time', 'finalized', 'safe', 'latest', 'g
 /** The default step to which a worker’s clock is rounded down. */
 export const DEFAULT_GRID_MS = 60_000
 
-const FINALITY_TAGS: readonly BlockSettings['finality'][] = ['finalized', 'safe', 'latest']
-
 /** The settings that make all honest workers read at the same block. Spread them into the config of a brick that reads a chain. */
 export const blockSettings = () => ({
   block: z.enum(BLOCK_CHOICES).default('final-at-time').meta({
@@ -29,12 +27,16 @@ export const blockSettings = () => ({
     .regex(/^(?:\d{1,18}|0x[0-9a-f]{64})?$/, 'Enter a block number or hash.')
     .default('')
     .meta({ title: 'Block number or hash', widget: 'text' }),
-  finality: z.enum(FINALITY_TAGS).default('finalized').meta({
-    title: 'Finality',
-    widget: 'select',
-    description: 'The block tag that counts as final. “latest” is fresher, but a reorg can replace its block.',
-    advanced: true,
-  }),
+  finality: z
+    .enum(['usual', 'finalized', 'safe', 'latest'])
+    .default('usual')
+    .meta({
+      title: 'Finality',
+      widget: 'select',
+      names: { usual: 'Chain default' },
+      description: '“Chain default” is the finality on the chain’s page. “latest” is fresher, but a reorg can replace its block.',
+      advanced: true,
+    }),
   behindMs: durationSetting(0, 86_400_000).default(0).meta({
     title: 'Time offset',
     widget: 'duration',
@@ -49,20 +51,6 @@ export const blockSettings = () => ({
     description: 'Applies if “At” is not wired. Above 1 min, all runs within one interval read the same block.',
     advanced: true,
   }),
-})
-
-/** Replaces the setting “Finality” of {@link blockSettings} with one whose default follows the chain’s finality. */
-export const chainDefaultSetting = () => ({
-  finality: z
-    .enum(['usual', ...FINALITY_TAGS])
-    .default('usual')
-    .meta({
-      title: 'Finality',
-      widget: 'select',
-      names: { usual: 'Chain default' },
-      description: '“Chain default” is the finality on the chain’s page. “latest” is fresher, but a reorg can replace its block.',
-      advanced: true,
-    }),
 })
 
 const AT_TIME = { block: ['final-at-time'] }

@@ -10,24 +10,15 @@ export type PinContext = Pick<
   'config' | 'inputs' | 'host' | 'nowMs' | 'trigger' | 'triggerChain'
 >
 
-/** Resolves the block settings by the worker’s rounded clock where `at` has no wire, as earlier versions of the bricks do. */
-export const pinClockBlock = ({ config, inputs, host, nowMs }: PinContext): Promise<PinnedBlock> =>
-  pinBlock(host.chain, config, config, { atMs: typeof inputs.at === 'number' ? inputs.at : undefined, nowMs })
-
 /** Whether these settings choose the block by the trigger’s time, in a brick that uses `pinTriggerBlock` or follows its rule. */
 export const readsAtTrigger = ({ block }: { block: string }): boolean => block === 'final-at-time'
 
-/** Describes the block that `pinClockBlock` chooses. */
-export function clockBlockRead({ chain, block, finality, behindMs, gridMs }: BlockSettings & { chain: string }): BlockRead | undefined {
-  if (block === 'given') return undefined
-  const isAtTime = block === 'final-at-time'
-  return { chain, tag: isAtTime ? finality : block, offsetMs: isAtTime ? behindMs + gridMs : 0, followsTrigger: false }
-}
-
 /** Describes the block that `pinTriggerBlock` chooses. */
-export function triggerBlockRead(config: BlockSettings & { chain: string }): BlockRead | undefined {
-  const read = clockBlockRead({ ...config, gridMs: config.gridMs > DEFAULT_GRID_MS ? config.gridMs : 0 })
-  return read && { ...read, followsTrigger: readsAtTrigger(config) && read.offsetMs === 0 }
+export function triggerBlockRead({ chain, block, finality, behindMs, gridMs }: BlockSettings & { chain: string }): BlockRead | undefined {
+  if (block === 'given') return undefined
+  if (block !== 'final-at-time') return { chain, tag: block, offsetMs: 0, followsTrigger: false }
+  const offsetMs = behindMs + (gridMs > DEFAULT_GRID_MS ? gridMs : 0)
+  return { chain, tag: finality, offsetMs, followsTrigger: offsetMs === 0 }
 }
 
 /** The made-up block of a dry run’s sample has this hash, and exists on no chain. */

@@ -66,10 +66,6 @@ export const feedReadConfig = z.object({
   }),
   ...blockSettings(),
   ...ioSettings({ timeoutMs: 3000 }),
-})
-
-/** The settings from version 2 on, which also checks the limits of an aggregator. */
-export const limitCheckingConfig = feedReadConfig.extend({
   checkLimits: z.boolean().default(true).meta({
     title: 'Check limits',
     widget: 'toggle',
@@ -84,9 +80,6 @@ export const limitCheckingConfig = feedReadConfig.extend({
     advanced: true,
   }),
 })
-
-/** The parsed values of {@link limitCheckingConfig}. */
-export type LimitCheckingConfig = z.output<typeof limitCheckingConfig>
 
 /** Settings of the feed read brick, with defaults applied. */
 export type FeedReadConfig = z.output<typeof feedReadConfig>

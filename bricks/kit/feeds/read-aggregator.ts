@@ -1,17 +1,13 @@
 import { Fault, writeDecimal } from '..'
 import { aggregatorAbi, latestRound, scaleSchema } from './aggregator'
 import { checkAnswerLimits } from './answer-limits'
-import type { LimitCheckingConfig } from './config'
+import type { FeedReadConfig } from './config'
 import { checkFeedName } from './feed-name'
 import { isRevert } from './optional-call'
 import { type CallContext, callView, feedIncompleteFault, type Reading } from './reading'
 
 /** Reads an aggregator’s latest answer, and checks its name and limits. @throws {Fault} `feed_incomplete`, `feed_other_pair`, `feed_at_limit`. */
-export async function readAggregator(
-  callContext: CallContext,
-  config: LimitCheckingConfig,
-  explain: (note: string) => void,
-): Promise<Reading> {
+export async function readAggregator(callContext: CallContext, config: FeedReadConfig, explain: (note: string) => void): Promise<Reading> {
   const nameRevert = (signature: string) => (error: unknown) => {
     if (!isRevert(error)) throw error
     throw new Fault(error.code, `${signature} of ${config.contract} reverted. ${error.message}`, {

@@ -1,6 +1,6 @@
 import { checkSequencer } from '../feeds/aggregator'
 import { MAX_LIMIT_CALLS } from '../feeds/answer-limits'
-import { limitCheckingConfig } from '../feeds/config'
+import { feedReadConfig } from '../feeds/config'
 import { MAX_NAME_CALLS } from '../feeds/feed-name'
 import type { BlockContext } from '../feeds/optional-call'
 import { readAggregator } from '../feeds/read-aggregator'
@@ -17,7 +17,7 @@ export async function readFeedEntry(
   explain: (note: string) => void,
 ): Promise<Reading> {
   const { contract, pair, maxAgeMs, sequencer } = entry
-  const config = limitCheckingConfig.parse({ ...context.config, contract, pair, maxAgeMs, sequencer })
+  const config = feedReadConfig.parse({ ...context.config, contract, pair, maxAgeMs, sequencer })
   const callContext = { ...context, config }
   const [reading] = await Promise.all([readAggregator(callContext, config, explain), checkSequencer(callContext)])
   checkAge(reading, callContext, nowMs)

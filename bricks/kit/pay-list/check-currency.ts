@@ -57,10 +57,9 @@ function checkAssetIsStated(row: Json, columns: AssetColumns, token: string): vo
  * Returns the currencies that an unconfirmed list may name. USDC and USDT are different assets, so if the asset columns are checked, such
  * a code needs a row that shows it beside the paid token’s address.
  */
-function assumedFor(rows: readonly Json[], token: string, named: (row: Json) => string[], columns: AssetColumns | undefined): string[] {
+function assumedFor(rows: readonly Json[], token: string, named: (row: Json) => string[], columns: AssetColumns): string[] {
   if (token === zeroAddress) return []
   const dollars = assumedCurrency(rows.map(named))
-  if (!columns) return dollars
   const ownRows = rows.filter((row) => hasTokenAddress(row, columns, token))
   const ownCodes = ownRows.flatMap(named).map(codeOf)
   return dollars.filter((code) => code === 'USD' || ownCodes.includes(code))
@@ -78,8 +77,8 @@ export function currencyChecker(rows: readonly Json[], list: PayList): (row: Jso
   const [first] = reads.amounts
   if (!first) return () => {}
   const outdated = findOutdated(list)
-  const columns = list.checksAssets ? findAssetColumns(rows, reads, confirmed ?? {}) : undefined
-  const named = (row: Json) => (columns ? currencyNamesOf(row, reads, confirmed ?? {}, columns) : currenciesOf(row, reads, confirmed ?? {}))
+  const columns = findAssetColumns(rows, reads, confirmed ?? {})
+  const named = (row: Json) => currencyNamesOf(row, reads, confirmed ?? {}, columns)
   const accepted = outdated ? [] : (confirmed?.currency ?? assumedFor(rows, first.token, named, columns))
   const aliases = list.isStandIn ? accepted.filter(hasAddress).map(lowerCase) : []
   const expected = outdated
@@ -93,9 +92,9 @@ export function currencyChecker(rows: readonly Json[], list: PayList): (row: Jso
         'Amounts are never converted. Correct the row, or pay it with another job. If the token is in this currency, confirm the list in Safe calls.',
     })
   return (row) => {
-    const otherAsset = columns && describeOtherAsset(row, columns, first.token, aliases)
+    const otherAsset = describeOtherAsset(row, columns, first.token, aliases)
     if (otherAsset) throw refuseAsset(otherAsset)
-    if (columns && (!confirmed || outdated)) checkAssetIsStated(row, columns, first.token)
+    if (!confirmed || outdated) checkAssetIsStated(row, columns, first.token)
     const field = confirmed?.currencyField
     if (field !== undefined && !writtenCell(row, nameIn(row, field))) throw refuse(`It has no currency in the confirmed field “${field}”.`)
     const other = named(row).find((text) => !isAccepted(text, accepted))

@@ -35,15 +35,11 @@ export const confirmedListSchema = z.strictObject({
   idCase: z.enum(ID_CASES),
   /** Set for a CSV file that never ends with a line break, so that a missing one is no sign of truncation. */
   endsWithoutLineBreak: flag,
-})
-
-/** The confirmation in version 3 of Safe calls. Released nodes refuse the further member in version 2. */
-export const countedListSchema = confirmedListSchema.extend({
   /** How many rows the confirmed list paid. Only estimates of the cost read it. */
   payments: z.int().min(1).exactOptional(),
 })
 
-export type ConfirmedList = z.output<typeof countedListSchema>
+export type ConfirmedList = z.output<typeof confirmedListSchema>
 
 /** What a confirmation says about the columns that are named like a currency. */
 export type CurrencyFields = Pick<ConfirmedList, 'currencyField' | 'ignoredFields'>
@@ -67,18 +63,11 @@ export interface PayList {
   port: string
   reads: Pick<ConfirmedList, 'chain' | 'id' | 'fields' | 'amounts'>
   columns: ListColumns
-  /** Absent if the brick’s version has no rounds. */
-  rounds?: ListRounds
+  rounds: ListRounds
   confirmed: ConfirmedList | undefined
   /** The fields of filters that good rows may lack. */
   optionalFields: readonly string[]
   rowsPerReport: number
   /** Whether the rows may name the paid asset by another address: it is the local test token, or the contract of a function. */
   isStandIn: boolean
-  /** Whether every asset column of a row is checked. Otherwise, only the currency is, and an empty cell passes. */
-  checksAssets: boolean
-  /** Whether a list that is too large for the agreement loses the fields that nothing reads. */
-  dropsUnreadFields: boolean
-  /** Whether the confirmation has `payments`. */
-  countsPayments: boolean
 }

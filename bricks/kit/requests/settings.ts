@@ -2,12 +2,12 @@ import { isAddress, pad, zeroAddress, zeroHash } from 'viem'
 import * as z from 'zod'
 import type { BrickRow, ConfigIssue, EventWatch, Hex } from '..'
 import { shortenAbiAddress } from '../abi/display'
-import { LOCAL_CHAIN } from '../chains/chain-id'
 import {
   backfillSetting,
   baseWatchOf,
   type ChainTriggerConfig,
   checkFinality,
+  followsChain,
   minConfirmationsOn,
   paceSettings,
   watchRows,
@@ -38,8 +38,14 @@ export const consumersSetting = () =>
 /** The config fields for a request trigger’s finality, rate limit and backfill window. */
 export function requestPaceSettings() {
   const pace = paceSettings()
-  const description = 'By default, a run starts immediately on the local chain, and after 3 confirmations on others (32 on Polygon).'
-  return { ...pace, finality: pace.finality.meta({ ...pace.finality.meta(), description }), backfillMs: backfillSetting(86_400_000) }
+  const meta = pace.finality.meta()
+  const finality = pace.finality.meta({
+    ...meta,
+    names: { ...meta?.names, usual: 'Request default' },
+    description:
+      '“Request default” waits for the confirmations on the chain’s page. Instead of a safe or finalized block, it waits for at least 3 confirmations (32 on Polygon).',
+  })
+  return { ...pace, finality, backfillMs: backfillSetting(86_400_000) }
 }
 
 /** The settings common to the triggers of requests. */
@@ -50,7 +56,7 @@ type RequestTriggerConfig = ChainTriggerConfig & { consumers: readonly string[];
  * and the contract accepts only one answer for each request.
  */
 function withDefaultFinality(config: RequestTriggerConfig): RequestTriggerConfig {
-  if (config.finality !== 'usual' || config.chain === LOCAL_CHAIN) return config
+  if (!followsChain(config)) return config
   return { ...config, finality: 'confirmations', confirmations: minConfirmationsOn(config.chain) }
 }
 
@@ -72,6 +78,7 @@ export function requestWatchOf(config: RequestTriggerConfig, source: RequestSour
   return {
     kind: 'event',
     ...baseWatchOf(withDefaultFinality(config)),
+    ...(followsChain(config) && { followsChain: 'confirmations' }),
     backfillMs: config.backfillMs,
     address: contract === 'requests' || contract === 'randomness' ? zeroAddress : contract,
     topics: protocol === 'any-api' ? [[requestTopic(protocol)]] : [[requestTopic(protocol)], null, consumerTopics],
@@ -108,4 +115,4 @@ export function consumersText({ consumers }: RequestTriggerConfig): string {
 
 /** Returns the rows of a request trigger’s canvas card: the chain, the consumers, the trigger’s `own` rows, and the finality. */
 export const requestRows = (config: RequestTriggerConfig, own: readonly BrickRow[] = []): BrickRow[] =>
-  watchRows(withDefaultFinality(config), [{ label: 'Serves', value: consumersText(config) }, ...own])
+  watchRows(config, [{ label: 'Serves', value: consumersText(config) }, ...own], 'request default')

@@ -39,6 +39,6 @@ export function warnOfId(source: IdSource | undefined): { code: string; message:
     }
   const found = RISKS[source.origin]
   const owed =
-    source.origin === 'schedule' ? ' If every scheduled time is owed, turn on “Each scheduled time is owed” in Safe calls 2 instead.' : ''
+    source.origin === 'schedule' ? ' If every scheduled time is owed, turn on “Each scheduled time is owed” in Safe calls instead.' : ''
   return found && { code: found.code, message: `This payment’s id comes from ${describeIdSource(source)}. ${found.risk} ${ADVICE}${owed}` }
 }

@@ -9,7 +9,6 @@ import { withBigIntegersOf } from './big-integers'
 import { readCallValues } from './call-payload-values'
 import { type EntryRef, type Excerpt, excerptOf } from './excerpt'
 import { checkCompatible, encodeArguments } from './fields'
-import { readArgument } from './read-argument'
 import { checkEntrySettings } from './settings'
 import { storageKeyOf } from './storage-key'
 
@@ -44,7 +43,7 @@ test('a balance of 100 DOT is one number, while an earlier excerpt keeps its wor
   async function read(entry: Excerpt, amounts = {}) {
     const config = substrateRead.config.parse({ entry, amounts })
     const { value } = await readEntry({ config, inputs: {}, host }, entry, { hash: '0x' })
-    return [value, checkEntrySettings(config, readArgument).map(({ code }) => code), featuresOfSteps([{ config }]).map(({ name }) => name)]
+    return [value, checkEntrySettings(config).map(({ code }) => code), featuresOfSteps([{ config }]).map(({ name }) => name)]
   }
   expect(await read(stored, { value: { decimals: 18, unit: 'DOT' } })).toEqual(['100', [], ['big-integers']])
   expect(await read(stored)).toEqual(['100000000000000000000', ['balance_unscaled'], ['big-integers']])

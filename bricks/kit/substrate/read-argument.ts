@@ -8,18 +8,16 @@ import { refuse } from './encode'
 import { type Excerpt, membersOf, type ScaleType, typeAt } from './excerpt-schema'
 import type { Field } from './fields'
 
-/** How a brick version reads the text of a field. Encoding then validates the value. @throws {Fault} for a text that it cannot read. */
-export type ArgumentTextReader = (entry: Excerpt, field: Field, text: string) => Value
-
 type Enum = Extract<ScaleType, { is: 'enum' }>
 
 const ACCOUNT = { kind: 'address', chain: 'substrate' } as const
 
 /**
  * Reads a field’s text as typed text, by its SCALE type. An enum is its variant’s name or `{type, value}`, and `null` is an absent option.
- * Bytes that stand alone may also be a text in double quotes.
+ * Bytes that stand alone may also be a text in double quotes. Encoding then validates the value.
+ * @throws {Fault} for a text that it cannot read.
  */
-export const readArgument: ArgumentTextReader = ({ types }, field, text) => {
+export function readArgument({ types }: Excerpt, field: Field, text: string): Value {
   const outer = typeAt(types, field.typeId)
   if (outer.is === 'option' && trimBlank(text) === 'null') return null
   const type = outer.is === 'option' ? typeAt(types, outer.of) : outer

@@ -10,7 +10,7 @@ import { memberOf } from './encode'
 import { type EntryKind, type Excerpt, entryName, excerptSchema } from './excerpt-schema'
 import { argumentsOf, encodeField, type Field, resultsOf } from './fields'
 import { checkMovedEntry } from './moved-entries'
-import { type ArgumentTextReader, quotedTextOf } from './read-argument'
+import { quotedTextOf, readArgument } from './read-argument'
 import type { IntegerPart, Scaling } from './wire-form'
 
 /** The settings that all Substrate bricks share. Spread them into a config. `kinds` lists the entries that may be chosen. */
@@ -67,18 +67,13 @@ export function argumentPorts(config: EntrySettings, reserved: readonly string[]
 }
 
 /** Returns the arguments by name, each from its text or else from its input. @throws {Fault} `bad_argument`. */
-export function argumentValues(
-  config: EntrySettings,
-  readText: ArgumentTextReader,
-  inputs: PortValues,
-  reserved: readonly string[] = [],
-): PortValues {
+export function argumentValues(config: EntrySettings, inputs: PortValues, reserved: readonly string[] = []): PortValues {
   const { entry } = config
   if (!entry) return {}
   return Object.fromEntries(
     argumentsOf(entry).map((field) => {
       const text = argumentText(config, field)
-      return [field.name, text === undefined ? (memberOf(inputs, portOf(field, reserved)) ?? null) : readText(entry, field, text)]
+      return [field.name, text === undefined ? (memberOf(inputs, portOf(field, reserved)) ?? null) : readArgument(entry, field, text)]
     }),
   )
 }
@@ -87,7 +82,7 @@ export function argumentValues(
  * Reports a missing or moved entry, a text that cannot be encoded, a name that the entry does not have, and a `u128` or ratio without
  * decimals. For an event, the texts are those of its fields. `usedResults` limits the warning about decimals to these results.
  */
-export function checkEntrySettings(config: EntrySettings, readText: ArgumentTextReader, usedResults?: readonly string[]): ConfigIssue[] {
+export function checkEntrySettings(config: EntrySettings, usedResults?: readonly string[]): ConfigIssue[] {
   const { entry, amounts } = config
   if (!entry) return [{ code: 'entry_not_chosen', path: 'entry', message: 'Choose an entry from the chain’s metadata.' }]
   const [args, results] = [argumentsOf(entry), resultsOf(entry)]
@@ -109,7 +104,7 @@ export function checkEntrySettings(config: EntrySettings, readText: ArgumentText
   const balances = unscaled.filter(({ path, bits, fixed }) => bits === 128 && fixed === undefined && !path.endsWith('flags'))
   return [
     ...checkMovedEntry(config.chain, entry),
-    ...configurableFields.flatMap((field) => checkText(config, entry, field, readText)),
+    ...configurableFields.flatMap((field) => checkText(config, entry, field)),
     ...warnUnknownNames('arguments', names, entry.kind === 'event' ? 'field' : 'argument'),
     ...warnUnknownNames('amounts', paths, 'integer'),
     ...(balances.length > 0 ? [unscaledWarning(balances.map(({ path }) => `“${path}”`))] : []),
@@ -156,10 +151,10 @@ function checkRatio({ path, fixed = '' }: IntegerPart, amounts: Scaling): Config
   ]
 }
 
-function checkText(config: EntrySettings, entry: Excerpt, field: Field, readText: ArgumentTextReader): ConfigIssue[] {
+function checkText(config: EntrySettings, entry: Excerpt, field: Field): ConfigIssue[] {
   const text = argumentText(config, field)
   try {
-    if (text !== undefined) encodeField(entry, field, readText(entry, field, text), config.amounts)
+    if (text !== undefined) encodeField(entry, field, readArgument(entry, field, text), config.amounts)
     return []
   } catch (error) {
     if (!(error instanceof Fault)) throw error

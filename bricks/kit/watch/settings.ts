@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { type BrickRow, type ConfigIssue, durationSetting, evmChainSetting, type Finality } from '..'
+import { type BrickRow, type ChainWatch, type ConfigIssue, durationSetting, evmChainSetting, type Finality } from '..'
 import { blocksIn } from '../chains/block-span'
 import { LOCAL_CHAIN } from '../chains/chain-id'
 import { chainName } from '../chains/chain-names'
 
 /**
- * The confirmations that a request waits for by default, and the fewest that are ever advised. Released triggers depend on these numbers.
+ * The confirmations that a request waits for by default, and the fewest that are ever advised. All workers must use the same numbers.
  * Polygon has had deeper reorgs than other chains.
  */
 export const minConfirmationsOn = (chain: string): number => (chain === 'eip155:137' ? 32 : 3)
@@ -44,7 +44,7 @@ export const paceSettings = () => ({
       widget: 'select',
       names: { usual: 'Chain default', finalized: 'Finalized block', safe: 'Safe block', confirmations: 'Confirmations' },
       description:
-        'By default, a run starts immediately on the local chain, and after finalization on others: at least 13 minutes on Ethereum.',
+        '“Chain default” waits for the finality on the chain’s page: at least 13 minutes on Ethereum. The local chain has no wait.',
     }),
   confirmations: z
     .int()
@@ -77,16 +77,20 @@ export const everyBlocksSetting = () => z.int().min(1).max(1_000_000)
 /** The settings common to all chain triggers. */
 export type ChainTriggerConfig = { chain: string } & z.output<z.ZodObject<ReturnType<typeof paceSettings>>>
 
+/** Whether a trigger waits for the finality on its chain’s page, which only a worker knows. */
+export const followsChain = ({ chain, finality }: ChainTriggerConfig): boolean => finality === 'usual' && chain !== LOCAL_CHAIN
+
 function finalityOf({ chain, finality, confirmations }: ChainTriggerConfig): Finality {
   if (finality === 'usual') return chain === LOCAL_CHAIN ? 0 : 'finalized'
   return finality === 'confirmations' ? confirmations : finality
 }
 
 /** Converts the common settings to the corresponding fields of a `ChainWatch`. */
-export const baseWatchOf = (config: ChainTriggerConfig) => ({
+export const baseWatchOf = (config: ChainTriggerConfig): Pick<ChainWatch, 'chain' | 'finality' | 'followsChain' | 'perMinute'> => ({
   chain: config.chain,
   finality: finalityOf(config),
   perMinute: config.perMinute,
+  ...(followsChain(config) && { followsChain: 'always' }),
 })
 
 /** Warns if a trigger on a public chain waits for so few confirmations that a reorg could undo what it acts on. */
@@ -106,12 +110,12 @@ export function checkFinality(config: ChainTriggerConfig): ConfigIssue[] {
 }
 
 /** Returns the rows of a chain trigger’s canvas card: the chain, the trigger’s `own` rows, and the finality that it waits for. */
-export function watchRows(config: ChainTriggerConfig, own: readonly BrickRow[]): BrickRow[] {
+export function watchRows(config: ChainTriggerConfig, own: readonly BrickRow[], defaultLabel = 'chain default'): BrickRow[] {
   const finality = finalityOf(config)
   const finalityLabel = typeof finality === 'string' ? `${finality} block` : `${finality} confirmation${finality === 1 ? '' : 's'}`
   return [
     { label: 'Chain', value: chainName(config.chain) },
     ...own,
-    ...(finality === 0 ? [] : [{ label: 'Finality', value: finalityLabel }]),
+    ...(finality === 0 ? [] : [{ label: 'Finality', value: followsChain(config) ? defaultLabel : finalityLabel }]),
   ]
 }

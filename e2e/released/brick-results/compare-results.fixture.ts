@@ -27,6 +27,9 @@ function describeDifference(recorded: Recorded, results: Stored[], isSameVersion
   if (recorded.calls[at] === REFUSED) return today.calls[at] === undefined ? undefined : 'accepted'
   // An agreement refuses with a result, and not with a fault.
   if (!isSameVersion && results[at]?.returns?.ok === false) return 'refused with no agreement'
+  // A call that reports a failure to its receiver is a refusal too, although the fault’s message is part of its data.
+  const failure = isSameVersion ? undefined : results[at]?.returns?.failure?.of?.code
+  if (failure) return `answered with ${failure}`
   if (today.calls[at] !== undefined && today.calls[at] !== REFUSED) return OTHER_VALUE
   return `refused with ${results[at]?.throws?.of?.code ?? (results[at]?.throws ? 'an internal error' : 'bad_config')}`
 }

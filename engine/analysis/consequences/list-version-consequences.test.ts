@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { feedOf, oracle, sources } from '../../workflow/compile/feed-names/feeds.fixture'
-import { payListGraph, payListSettings } from '../../workflow/compile/safe-calls.fixture'
+import { payListGraph } from '../../workflow/compile/safe-calls.fixture'
 import { payoutGraph, webhookGraph } from '../../workflow/upgrade/payout.fixture'
 import { fallGuardsOf } from './fall-guards'
 import { feedNameWarnings } from './feed-name-warnings'
@@ -83,17 +83,16 @@ test('a Bound can stop a fall, and a wrong name needs a confirmation', () => {
   expect([content, compared].map(feedNameWarnings)).toMatchObject([[{ needsConfirmation: true }], []])
 })
 
-test('a pay list counts as confirmed only with its current settings, which version 1 cannot show', () => {
-  const [old, current] = [1, 2].map((version) => contentOf(payListGraph('https://books.example', payListSettings(), version)))
+test('a pay list counts as confirmed only with its current settings', () => {
+  const current = contentOf(payListGraph('https://books.example'))
   const pay = current.plan.steps.find(({ id }) => id === 'pay')
   const confirmed = { ...brickOf(pay).data.payList(pay.config).reads, currency: [], idCase: 'mixed' }
   const planWith = (change) => ({ plan: { steps: [{ ...pay, config: { ...pay.config, ...change } }] } })
   const plans = [
-    old,
     current,
     planWith({ confirmedList: { ...confirmed, id: 'row' } }),
     planWith({ confirmedList: confirmed }),
     planWith({ forEach: false }),
   ]
-  expect(plans.map(listUnconfirmedLists)).toEqual([['pay'], ['pay'], ['pay'], [], []])
+  expect(plans.map(listUnconfirmedLists)).toEqual([['pay'], ['pay'], [], []])
 })

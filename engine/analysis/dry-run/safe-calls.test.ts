@@ -35,7 +35,7 @@ async function run(graph: Graph, { body = null, read }: { body?: Json; read?: Re
   const given = { pins: read ? { read } : {} }
   const committee = { members: dryCommittee('safe', 4), rosterSize: 1000, seed: 'safe' }
   const result = await dryRun({ graph, given, catalogue, ...committee, httpOf: () => http, clock: { nowMs: () => NOW_MS }, tick: () => 0 })
-  const brick = findBrick(catalogue, 'safe-calls', 1)
+  const brick = findBrick(catalogue, 'safe-calls', 3)
   const config = compile(graph, catalogue).compiled?.plan.steps.find(({ id }) => id === 'pay')?.config
   const reports = result.report?.slots.map(
     ({ payload }) => brick?.settle && decodePayload(brick.settle, config, payload)?.args.map(({ value }) => value),
@@ -83,7 +83,7 @@ describe('jobs with ordered calls', () => {
         read: ['evm-read@4', { chain: 'eip155:31337', ...balance, decimals: 18, finality: 'latest' }],
         agree: ['identical@1'],
         more: ['formula@2', { expression: 'value * 1.01', inputs: { value: 'decimal' } }],
-        pay: ['safe-calls@1', { safe: SAFE, job: 'deposit', calls }],
+        pay: ['safe-calls@3', { safe: SAFE, job: 'deposit', calls }],
       },
       [
         'start.run > read.run',
@@ -111,7 +111,7 @@ describe('jobs with ordered calls', () => {
         total: ['json-select@6', { path: '$.total' }],
         agree: ['median@1'],
         covered: ['condition@2', { operator: 'gte' }],
-        pay: ['safe-calls@1', { safe: SAFE, job: 'orders', calls }],
+        pay: ['safe-calls@3', { safe: SAFE, job: 'orders', calls }],
       },
       [
         ...['order.run > fetch.run', 'fetch.body > total.json', 'total.value > agree.value', 'agree.value > covered.left'],
@@ -139,7 +139,7 @@ describe('jobs with ordered calls', () => {
           read: ['evm-read@4', { chain: 'eip155:31337', mode: 'balance', account: ADA, finality: 'latest' }],
           agree: ['identical@1'],
           low: ['condition@2', { operator: 'lt', right: '1' }],
-          pay: ['safe-calls@1', { safe: SAFE, job: 'top-up', calls: [{ ...topUp, args: { account: ADA }, coins: '2', allowance: '4' }] }],
+          pay: ['safe-calls@3', { safe: SAFE, job: 'top-up', calls: [{ ...topUp, args: { account: ADA }, coins: '2', allowance: '4' }] }],
         },
         ['start.run > read.run', 'read.value > agree.value', 'agree.value > low.left', 'low.true > pay.run'],
       ),
@@ -151,7 +151,7 @@ describe('jobs with ordered calls', () => {
 
   it('pays an order, and then replies with the transaction', async () => {
     const graph = graphOf(
-      { order, pay: ['safe-calls@1', { safe: SAFE, job: 'orders', calls: [{ action: 'pay', allowance: '10' }] }], reply: ['respond@1'] },
+      { order, pay: ['safe-calls@3', { safe: SAFE, job: 'orders', calls: [{ action: 'pay', allowance: '10' }] }], reply: ['respond@1'] },
       ['order.to > pay.to', 'order.amount > pay.amount', 'order.order > pay.onceId', 'pay.transaction > reply.body'],
     )
     const { result, reports } = await run(graph)
@@ -178,7 +178,7 @@ it('sends the module the rules that the Safe is asked to grant, with a typed-in 
 
 describe('the compiler', () => {
   const pay = (job: string, to = ADA): Nodes[string] => [
-    'safe-calls@1',
+    'safe-calls@3',
     { safe: SAFE, job, calls: [{ action: 'pay', to, amount: '1', allowance: '9' }] },
   ]
   const startedBy = (start: Nodes[string], writes: Nodes) =>
@@ -210,7 +210,7 @@ describe('the compiler', () => {
 })
 
 describe('a list in version 2', () => {
-  const graph = payListGraph('https://books.example/payouts', payListSettings(), 2)
+  const graph = payListGraph('https://books.example/payouts', payListSettings())
   const rows = Array.from({ length: 17 }, (_, at) => ({ id: `inv-${at}`, to: ADA, amount: '1' }))
 
   it('is split into reports, with a warning for a refused row', async () => {

@@ -14,10 +14,10 @@ const ALICE = '0xa0Ee7A142d267C1f36714E4a8F75612F20a79720'
 const TOKEN = `0x${'22'.repeat(20)}`
 type Settings = GraphNode['config']
 
-const nodeOf = (id: string, brick: string, config: Settings, version = newestBrick(catalogue, brick)?.version) => ({
+const nodeOf = (id: string, brick: string, config: Settings) => ({
   id,
   brick,
-  version,
+  version: newestBrick(catalogue, brick)?.version,
   config,
   position: { x: 0, y: 0 },
 })
@@ -26,7 +26,7 @@ const graphOf = (nodes: readonly object[], wires: readonly Wire[] = []): Graph =
   graphSchema.parse({ format: 'phat.graph/1', name: 'Calls', nodes: [nodeOf('start', 'manual', {}), ...nodes], wires, meta: {} })
 const callsOf = (graph: Graph, options: Partial<ExactCallOptions> = {}) =>
   exactCalls(graph, 'call', { catalogue, views: compile(graph, catalogue).nodes, nowMs, ...options })
-const typedCalls = (brick: string, config: Settings, version?: number) => callsOf(graphOf([nodeOf('call', brick, config, version)]))
+const typedCalls = (brick: string, config: Settings) => callsOf(graphOf([nodeOf('call', brick, config)]))
 const sentBy = (...args: Parameters<typeof typedCalls>) => typedCalls(...args).flatMap((call) => call.args.map(({ sent }) => sent?.text))
 
 describe('Contract write', () => {
@@ -40,10 +40,6 @@ describe('Contract write', () => {
       sent: { text: '[5000, 3000, 2000]', basis: 'fixed' },
     }
     expect(typedCalls('contract-write', weights)).toEqual([{ name: 'setWeights', args: [argument], status: 'made' }])
-  })
-
-  it.each([2, 3, 4])('shows what version %i makes of a value that it misreads', (version) => {
-    expect(sentBy('contract-write', weights, version)).toEqual(['[5, 3, 2]'])
   })
 
   it('shows base units, Unix seconds, a checksum, padding and invisible characters', () => {

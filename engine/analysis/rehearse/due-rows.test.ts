@@ -12,7 +12,7 @@ const dueRows = { pay: [1] }
 
 /** Records a run in which one of three rows was due. */
 async function recordOneDue() {
-  const run = await record(payListGraph('https://books.example', payListSettings(), 2), { respond: () => rows })
+  const run = await record(payListGraph('https://books.example', payListSettings()), { respond: () => rows })
   const agreement = { ...run.agreement, dueRows }
   const tail = await evaluateTail({ ...run, catalogue, run: run.id, trigger: run.input, validityMs: TERMS.validityMs, agreement })
   return { ...run, agreement, attestations: tail.reports.map(({ digest }) => ({ worker: VAULT, digest })) }

@@ -6,7 +6,7 @@ import { isEqual, isPartOf } from './compare'
 import { createRunner } from './runner'
 import { catalogue, NOW_MS, stress } from './stress.fixture'
 
-const graph = payListGraph('https://books.example/payouts', { ...payListSettings(), maxItems: 1 }, 2)
+const graph = payListGraph('https://books.example/payouts', { ...payListSettings(), maxItems: 1 })
 const rowsOf = (...amounts: unknown[]) => amounts.map((amount, at) => ({ id: `inv-${'abcd'[at]}`, to: `0x${'a1'.repeat(20)}`, amount }))
 
 it('compares the payments of all of a list’s reports, without the rows that are held', async () => {

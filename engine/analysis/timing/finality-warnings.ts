@@ -1,6 +1,4 @@
-import { defaultConfig } from '../../../bricks/kit'
 import { type ChainFinality, chainDefaultOf, choiceOfRead, resolveFinality } from '../../../bricks/kit/chains/chain-finality'
-import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 
@@ -21,35 +19,21 @@ function settingFor({ tag, confirmations }: ChainFinality, isTrigger: boolean): 
   return confirmations === 0 ? `Set “Finality” to ${tag}.` : undefined
 }
 
-/**
- * Warns about each trigger and read whose default finality is not that of its chain: because its version has a fixed default, or because
- * operators’ nodes have detected another finality. Codes: `finality_ignored`, `finality_differs`.
- */
+/** Warns about each trigger and read on “Chain default” for which operators’ nodes have detected another finality. Code: `finality_differs`. */
 export function finalityWarnings(steps: readonly BundleStep[], catalogue: Catalogue, { settingsOf, nodes }: KnownFinality) {
   return steps.flatMap(({ id, brick: brickId, version, config }) => {
     const brick = findBrick(catalogue, brickId, version)
     const watch = brick?.trigger?.watch?.(config)
     const read = brick?.source?.blockRead?.(config)
     const choice = watch ?? (read && config.block === 'final-at-time' ? { chain: read.chain, ...choiceOfRead(read) } : undefined)
-    if (!brick || !choice || familyOf(choice.chain) !== 'evm' || config.finality !== defaultConfig(brick)?.finality) return []
+    if (!brick || !choice?.followsChain) return []
     const settings = settingsOf(choice.chain)
     if (settings?.local || (read?.followsTrigger && choice.chain === watchedChain(steps, catalogue))) return []
-    const followsChain = watch?.kind === 'event' && watch.requests ? 'confirmations' : 'always'
-    const under = (ofChain: ChainFinality) => resolveFinality({ ...choice, followsChain }, ofChain)
+    const under = (ofChain: ChainFinality) => resolveFinality(choice, ofChain)
     const wanted = under(chainDefaultOf(settings))
     const setting = settingFor(wanted, watch !== undefined)
     const subject = `${brick.title} (${id})`
     const expected = `the default on ${settings?.name ?? choice.chain} is ${describe(wanted)}`
-    if (!choice.followsChain) {
-      const fixed = describe(resolveFinality(choice))
-      if (!settings || fixed === describe(wanted)) return []
-      const replace = 'Replace the brick with its newest version, which follows the chain’s finality.'
-      return {
-        code: 'finality_ignored',
-        message: `Version ${version} of ${subject} waits for ${fixed}, but ${expected}.`,
-        remedy: setting ?? replace,
-      }
-    }
     const differing = nodes.flatMap(({ name, finality }) => {
       const own = finality?.[choice.chain]
       return own && describe(under(own)) !== describe(wanted) ? `${name} waits for ${describe(under(own))}` : []

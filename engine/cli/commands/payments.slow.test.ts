@@ -45,7 +45,7 @@ afterAll(async () => {
 })
 beforeEach(async () => {
   intercept = (_, reply) => reply()
-  const graph = payListGraph(installation.source.origin, payListSettings({ safe: SAFE, token: TOKEN }), 3)
+  const graph = payListGraph(installation.source.origin, payListSettings({ safe: SAFE, token: TOKEN }))
   const deployment = await deployGraph(installation, graph, ++deployments, {
     ...secondGeneration(),
     targets: { pay: [{ chain: CHAIN, contract: 'safe' }] },

@@ -55,7 +55,7 @@ test('a sign reaches Safe calls through a filter on the amount, without a confir
       read: ['csv@5'],
       due: ['json-select@6', { path: '$[?(@.amount > 10)]', as: 'json', take: 'all' }],
       agree: ['identical@1'],
-      pay: ['safe-calls@2', payListSettings()],
+      pay: ['safe-calls@3', payListSettings()],
     },
     ['start.run > fetch.run', 'fetch.text > read.value', 'read.value > due.json', 'due.value > agree.value', 'agree.value > pay.items'],
   )

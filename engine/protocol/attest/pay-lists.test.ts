@@ -21,7 +21,7 @@ const graph = graphOf(
     start: ['manual@1'],
     fetch: ['http-fetch@5', { url: 'https://books.example' }],
     agree: ['identical@1'],
-    pay: ['safe-calls@2', payListSettings()],
+    pay: ['safe-calls@3', payListSettings()],
     summary: notify,
     receipt: notify,
   },

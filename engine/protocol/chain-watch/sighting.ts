@@ -5,7 +5,7 @@ import { eventSourceOf, hasTopics } from '../../../bricks/kit/chains/event-sourc
 import { isKeyedByRequestId } from './events'
 import { isWatchedEvent } from './substrate-events'
 
-/** A plan’s chain trigger. `digest` changes when its settings do. */
+/** A plan’s chain trigger. `digest` changes when its signed settings do. */
 export type PlannedWatch = ChainWatch & {
   brick: string
   digest: string

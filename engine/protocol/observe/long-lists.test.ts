@@ -13,14 +13,14 @@ const csvOf = (rows: object[]) => `${[Object.keys(rows[0]), ...rows.map(Object.v
 const select = (path: string) => ['json-select@7', { path, as: 'json', take: 'all' }]
 
 /** A workflow that reads a list, agrees on it, and passes it through the brick `later` to the payment. */
-function listGraph({ isCsv = false, path = '$[*]', later = undefined, version = 3, settings = {} } = {}) {
+function listGraph({ isCsv = false, path = '$[*]', later = undefined, settings = {} } = {}) {
   const nodes = {
     start: ['manual@1'],
     fetch: ['http-fetch@7', { url: LIST_URL, maxBytes: 4_000_000, ...(isCsv && { expect: 'text' }) }],
     read: isCsv ? ['csv@5'] : select(path),
     agree: ['identical@1'],
     ...(later && { later: select(later) }),
-    pay: [`safe-calls@${version}`, { ...payListSettings(), ...settings }],
+    pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
   }
   const toPayment = later ? ['agree.value > later.json', 'later.value > pay.items'] : ['agree.value > pay.items']
   return graphOf(nodes, [
@@ -67,13 +67,12 @@ it.each([
 it('a list that fits stays whole', async () => expect((await submit(rowsOf(2))).rows).toEqual(rowsOf(2)))
 
 it.each([
-  ['version 2 pays it', { version: 2 }],
   ['a later filter can read any field', { isCsv: true, later: '$[?@.*]' }],
   ['a later filter looks for a field at any depth', { isCsv: true, later: '$[?@..note]' }],
 ])('all columns count if %s', async (_, options) => {
   const { fault, doubt } = await submit(rowsOf(500), options)
-  expect(fault).toMatchObject({ code: 'vote_too_large', remedy: expect.stringContaining('Safe calls 3') })
-  expect(doubt).toContain('Safe calls 3')
+  expect(fault).toMatchObject({ code: 'vote_too_large', remedy: expect.stringContaining('Safe calls read') })
+  expect(doubt).toContain('Safe calls read')
 })
 
 it('names the limit if the columns that are read exceed it', async () => {

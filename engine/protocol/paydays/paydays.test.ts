@@ -17,7 +17,7 @@ const paydayMs = Date.parse(PAYDAY)
 const calls = [{ action: 'transfer', contract: TOKEN, decimals: 6, allowance: '100', to: VAULT, amount: '10' }]
 const compiled = (settings = {}, nodes = {}, wires = ['start.run > pay.run']) =>
   compile(
-    graphOf({ start: ['interval@1'], pay: ['safe-calls@2', { safe: SAFE, job: 'Rent', calls, ...settings }], ...nodes }, wires),
+    graphOf({ start: ['interval@1'], pay: ['safe-calls@3', { safe: SAFE, job: 'Rent', calls, ...settings }], ...nodes }, wires),
     catalogue,
   )
 function contentOf(...args: Parameters<typeof compiled>) {

@@ -112,7 +112,9 @@ export function triggerOf(
   const hasPaydays = outputs.some((one) => findBrick(catalogue, one.brick, one.version)?.settle?.paydayInput?.(one.config))
   return {
     brick: step.brick,
-    watch: watch ? { ...watch, brick: step.brick, digest: digestOf(config), ...(isIdempotent && { isIdempotent }) } : null,
+    watch: watch
+      ? { ...watch, brick: step.brick, digest: digestOf(step.signedConfig ?? config), ...(isIdempotent && { isIdempotent }) }
+      : null,
     witness: witnessOf(spec, config),
     freshMs: watch ? watch.backfillMs + SLACK_MS : (spec.freshMs ?? Number.POSITIVE_INFINITY),
     next: (afterMs) => spec.next(config, afterMs, deployment),

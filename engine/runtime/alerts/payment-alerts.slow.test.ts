@@ -23,7 +23,7 @@ afterAll(() => Promise.all([payments.close(), hook.close(), http.close()]))
 test('salaries that the Safe cannot cover send one alert with the amount, although a row without an address is open', async () => {
   const safe = await openSafe(payments.url)
   const fund = (coins: string) => minerOf(payments.url).setBalance({ address: safe.address, value: parseEther(coins) })
-  const job = await payments.deploy(safe, payments.listGraph(safe, { calls: [{ action: 'pay', allowance: '20' }] }, 2), [])
+  const job = await payments.deploy(safe, payments.listGraph(safe, { calls: [{ action: 'pay', allowance: '20' }] }), [])
   await job.setUp()
   await fund('1')
   const [{ owner }] = await deps.store.watched([job.queue.id])

@@ -35,7 +35,7 @@ export function webhookGraph({ webhook, dedupe, write, isFeed, announces, safe }
     isFeed
       ? { id: write, brick: 'feed-write', version: 1, config: { decimals: 0, description: 'Pushed price' } }
       : safe
-        ? { id: write, brick: 'safe-calls', version: 1, config: safeCallsSettings(safe) }
+        ? { id: write, brick: 'safe-calls', version: 3, config: safeCallsSettings(safe) }
         : { id: write, brick: 'contract-write', version: 4, config: { mode: 'function', signature: 'pay(uint256 id)' } },
     ...results.map((id) => ({ id, brick: 'http-send', version: 4, config: { url: `https://${ANNOUNCEMENT_HOST}/${id}` } })),
   ]

@@ -18,7 +18,7 @@ const rowsOf = (...ids: number[]) => ids.map((id) => ({ id, ref: `r${id}`, to: p
 async function openJob(change = (graph, _safe) => graph) {
   await payments.restart()
   const safe = await openSafe(payments.url)
-  const graph = change(payments.listGraph(safe, {}, 3), safe)
+  const graph = change(payments.listGraph(safe), safe)
   const job = await payments.deploy(safe, graph, [])
   await job.setUp()
   // The first run registers the committee, which the backup must know.
@@ -52,7 +52,7 @@ test('a list goes on after a restore without an item, and its next run does not 
 
 test('a list is held if the restore has taken back an upgrade that paid it under other ids', async () => {
   const job = await openJob()
-  const upgraded = payments.listGraph(job.safe, { idField: 'ref' }, 3)
+  const upgraded = payments.listGraph(job.safe, { idField: 'ref' })
   await job.queue.upgrade(
     { ...upgraded, name: 'A feed' },
     { ...secondGeneration([]), targets: { pay: [{ chain: CHAIN, contract: 'safe' }] } },

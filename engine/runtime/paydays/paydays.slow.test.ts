@@ -50,7 +50,7 @@ async function openJob({ nodes = {}, wires = [], owedEachTime = false, operators
       fetch: ['http-fetch@5', { url: source.origin }],
       select: ['json-select@6', { path: '$.amount', as: 'decimal' }],
       agree: ['identical@1'],
-      pay: owedEachTime ? ['safe-calls@2', { ...settings, owedEachTime }] : ['safe-calls@1', settings],
+      pay: ['safe-calls@3', { ...settings, owedEachTime }],
       ...nodes,
     },
     ['start.run > fetch.run', 'fetch.body > select.json', 'select.value > agree.value', 'agree.value > pay.amount', ...wires],

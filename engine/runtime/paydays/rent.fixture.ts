@@ -10,7 +10,7 @@ export const EVERY_MS = 60_000
 
 /** Returns a step that pays the job “Rent”. With `owedEachTime`, the scheduled time is its id. */
 export const rentStep = (settings: object = {}): Nodes[string] => [
-  'safe-calls@2',
+  'safe-calls@3',
   { safe: SAFE, job: 'Rent', calls: [{ action: 'pay', allowance: '10', to: `0x${'be'.repeat(20)}`, amount: '1' }], ...settings },
 ]
 

@@ -2,7 +2,6 @@ import { bytesToHex, type Hex } from 'viem'
 import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { SUBSTRATE_CHAINS } from '../../../bricks/kit/chains/substrate-chains'
 import { assetHub } from '../../../bricks/kit/substrate/asset-hub.fixture'
-import { readArgument } from '../../../bricks/kit/substrate/read-argument'
 import { substrateCallConfig } from '../../../bricks/substrate-call/config'
 import { encodePayload } from '../../../bricks/substrate-call/encode'
 import type { NeedsReader } from '../../protocol/polkadot/call-needs'
@@ -14,11 +13,7 @@ export const DELIVERY_FEE = 300_000_000n
 
 /** Returns the payload of an XCM message to the relay chain. */
 export const messagePayload = (onBehalfOf = ''): Hex =>
-  encodePayload(
-    substrateCallConfig.parse({ mode: 'transact', destination: 'relay', remoteCall: '0x0007', refundTo: USER, onBehalfOf }),
-    {},
-    readArgument,
-  )
+  encodePayload(substrateCallConfig.parse({ mode: 'transact', destination: 'relay', remoteCall: '0x0007', refundTo: USER, onBehalfOf }), {})
 
 /** A chain with Polkadot Asset Hub’s metadata. `ACCOUNT` holds deposits and `free` planck, and with a `delay` it is a proxy of `USER`. */
 export function fakeAssetHub({ free = 0n, delay }: { free?: bigint; delay?: number }): NeedsReader {

@@ -35,11 +35,10 @@ async function failOnce(graph, source, operators = []) {
 }
 
 test.each([
-  ['simulated workers', 1, []],
-  ['simulated workers', 3, []],
-  ['four nodes', 2, OPERATORS],
-])('with %s, a retry pays a list of version %i as it stands now', async (_, version, operators) => {
-  const job = await failOnce((safe) => payments.listGraph(safe, {}, version), OLD_LIST, operators)
+  ['simulated workers', []],
+  ['four nodes', OPERATORS],
+])('with %s, a retry pays a list as it stands now', async (_, operators) => {
+  const job = await failOnce((safe) => payments.listGraph(safe), OLD_LIST, operators)
   expect(await job.openItems()).toMatchObject([{ can_retry: true }])
   payments.setSource(NEW_LIST)
   const retry = await job.queue.retry(job.failed, 0)
@@ -52,7 +51,7 @@ test.each([
   expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
 })
 
-const listGraph = (safe) => ({ ...payments.listGraph(safe, {}, 2), name: 'A feed' })
+const listGraph = (safe) => ({ ...payments.listGraph(safe), name: 'A feed' })
 const extend = (graph, nodes, wires) => {
   const added = graphOf(nodes, wires)
   return { ...graph, nodes: [...graph.nodes, ...added.nodes], wires: [...graph.wires, ...added.wires] }
@@ -99,7 +98,7 @@ function singleGraph({ address, token }) {
   const nodes = {
     id: ['json-select@7', { path: '$.id', as: 'text' }],
     amount: ['json-select@7', { path: '$.amount', as: 'decimal' }],
-    pay: ['safe-calls@2', { safe: address, job: 'invoices', calls }],
+    pay: ['safe-calls@3', { safe: address, job: 'invoices', calls }],
   }
   return extend(source, nodes, ['agree.value > id.json', 'agree.value > amount.json', 'id.value > pay.onceId', 'amount.value > pay.amount'])
 }
@@ -167,7 +166,7 @@ test('a list that nodes return after a restore is read again', async () => {
 
 test('a list’s failed report is not sent again, and counts as outdated once a run has found a row changed', async () => {
   const safe = await openSafe(payments.url)
-  const job = await payments.deploy(safe, payments.listGraph(safe, {}, 3), [])
+  const job = await payments.deploy(safe, payments.listGraph(safe), [])
   const { run } = await job.run(OLD_LIST)
   await job.setUp()
   await expect(resendReports(deps, installation.owner.key, run.id)).rejects.toMatchObject({ code: 'retry_refused' })
@@ -180,7 +179,7 @@ test('a list’s failed report is not sent again, and counts as outdated once a 
 
 test('the unpaid rows of a renamed job stop asking for funds', async () => {
   const safe = await openSafe(payments.url)
-  const graph = (settings) => ({ ...payments.listGraph(safe, settings, 3), name: 'A feed' })
+  const graph = (settings) => ({ ...payments.listGraph(safe, settings), name: 'A feed' })
   const job = await payments.deploy(safe, graph({}), [])
   await job.setUp()
   await job.run([row('A-1', 1, '5000')])

@@ -24,7 +24,8 @@ export async function confirmPayList(
   const { graph } = parsed
   const catalogue = await loadListBricks(graph)
   const [found, other] = findLists(graph, catalogue, options.node)
-  if (!found) throw new RangeError('The workflow has no such pay list. It needs safeCalls.v2 or later, with valid settings and forEach.')
+  if (!found)
+    throw new RangeError('The workflow has no such pay list. It needs Safe calls for each item of a list, with valid settings and forEach.')
   if (other) throw new RangeError(`The workflow pays several lists. Name one with the option “node”, such as “${found.node.id}”.`)
   let text: string
   try {

@@ -53,8 +53,15 @@ export const bundleSchema = z.strictObject({
   ),
 })
 
-/** A step. `migrateBundle` sets `change`, which no signed text has, if today’s brick can give another result than the signed version. */
-export type BundleStep = z.output<typeof stepSchema> & { change?: string }
+type SignedStep = z.output<typeof stepSchema>
+
+/** A step. `migrateBundle` adds the optional members, which no signed text has. */
+export type BundleStep = SignedStep & {
+  /** Set if today’s brick can give another result than the signed version. */
+  change?: string
+  /** A trigger’s settings as they were signed. Stored cursors and the keys of runs are derived from them, so they must not change. */
+  signedConfig?: SignedStep['config']
+}
 export type BundleContent = Omit<z.output<typeof bundleSchema>, 'plan'> & { plan: { steps: BundleStep[] } }
 
 /** A content id: CIDv1, raw codec, sha-256, base32. */

@@ -59,7 +59,8 @@ function migrate(bundle: Bundle, catalogue: Catalogue): Bundle {
     const { brick, config } = resolved[index] ?? {}
     const migrated = brick && config && { version: brick.version, config: JSON.parse(canonicalJson(config)) }
     const change = changed.find(({ node }) => node === step.id)?.change
-    return { ...step, ...migrated, ...(change !== undefined && { change }) }
+    const asSigned = step.part === 'trigger' && { signedConfig: step.config }
+    return { ...step, ...migrated, ...asSigned, ...(change !== undefined && { change }) }
   })
   const content = { ...signed, plan: { steps }, types: needed?.types ?? signed.types }
   const changes = changed.map(({ node, title, change }) => ({ node, title, change }))

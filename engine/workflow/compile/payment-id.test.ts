@@ -33,7 +33,7 @@ const NODES: Record<string, Node> = {
   now: script('return String(Date.now())'),
   dice: script('return String(Math.random())'),
   parse: script('return new Date(inputs.a).toISOString() // not Date.now()', { a: 'text' }),
-  pay: ['safe-calls@1', { safe: SAFE, job: 'one', calls: [{ action: 'pay', to: VAULT, amount: '1', allowance: '9' }] }],
+  pay: ['safe-calls@3', { safe: SAFE, job: 'one', calls: [{ action: 'pay', to: VAULT, amount: '1', allowance: '9' }] }],
 }
 
 /** Compiles the nodes that these wires name. */
@@ -88,7 +88,7 @@ it.each([
   ['state', 'text', 'cron.run > now.run, now.value'],
 ])('finds the origin “%s” of a list from a stateful script that reads %s', (origin, type, wires) => {
   const keep: Node = ['stateful-script@1', { code: 'return inputs.a', inputs: { a: type }, output: 'json' }]
-  const pay: Node = ['safe-calls@1', payListSettings()]
+  const pay: Node = ['safe-calls@3', payListSettings()]
   const result = compileWires(`${wires} > keep.a, keep.value > pay.items`, { ...NODES, keep, pay })
   expect([result.id?.main.origin, JSON.stringify(result)]).toEqual([origin, expect.stringContaining('payment_may_be_skipped')])
 })
@@ -120,7 +120,7 @@ it.each([
       fetch: ['http-fetch@6', { url: 'https://pay.test/due' }],
       rows,
       agree: ['identical@1'],
-      pay: ['safe-calls@1', payListSettings()],
+      pay: ['safe-calls@3', payListSettings()],
     },
     ['start.run > fetch.run', 'fetch.body > rows.a', 'rows.value > agree.value', 'agree.value > pay.items'],
   )
@@ -155,7 +155,7 @@ it.each([
 })
 
 it('owes a payment at each scheduled time only after a schedule', () => {
-  const nodes = { ...NODES, pay: ['safe-calls@2', { ...NODES.pay[1], owedEachTime: true }] }
+  const nodes = { ...NODES, pay: ['safe-calls@3', { ...NODES.pay[1], owedEachTime: true }] }
   expect(compileWires('cron.run > pay.run', nodes).codes).toEqual([])
   expect(() => compileWires('manual.run > pay.run', nodes)).toThrow('payday_invalid')
 })
@@ -164,11 +164,11 @@ it.each([
   ['summary > tell.body', 'summary'],
   ['delivered > tell.run', undefined],
 ])('records the outcome port of a payment only if it is wired: %s', (wire, port) => {
-  const graph = graphOf({ manual: NODES.manual, pay: ['safe-calls@2', NODES.pay[1]], tell }, ['manual.run > pay.run', `pay.${wire}`])
+  const graph = graphOf({ manual: NODES.manual, pay: ['safe-calls@3', NODES.pay[1]], tell }, ['manual.run > pay.run', `pay.${wire}`])
   expect(compile(graph, catalogue).compiled.settlements[0].outcomePort).toBe(port)
 })
 
 it('does not warn of a list that is typed in', () => {
-  const nodes = { ...NODES, fixed: ['constant@1', { type: 'json', value: '[]' }], pay: ['safe-calls@1', payListSettings()] }
+  const nodes = { ...NODES, fixed: ['constant@1', { type: 'json', value: '[]' }], pay: ['safe-calls@3', payListSettings()] }
   expect(compileWires('manual.run > pay.run, fixed.value > pay.items', nodes).codes).toEqual([])
 })

@@ -19,7 +19,7 @@ test.each([
       start: ['chain-event@3', event],
       fetch: ['http-fetch@6', { url: 'https://pay.test/due' }],
       agree: ['identical@1'],
-      pay: ['safe-calls@2', { ...payListSettings(), ...settings }],
+      pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
     },
     ['start.run > fetch.run', 'fetch.body > agree.value', 'agree.value > pay.items', ...wires],
   )
@@ -40,7 +40,7 @@ test.each([
       b: ['http-fetch@6', { url: 'https://pay.test/b' }],
       merge: ['merge@1'],
       agree: ['identical@1'],
-      pay: ['safe-calls@2', payListSettings()],
+      pay: ['safe-calls@3', payListSettings()],
     },
     [
       'start.amount > which.left',

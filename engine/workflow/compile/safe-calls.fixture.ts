@@ -56,8 +56,8 @@ export const depositSettings = ({
 })
 
 /** A manual workflow that fetches a JSON array from `url`, and passes it to the Safe calls brick `pay`. */
-export const payListGraph = (url: string, settings: Settings = payListSettings(), version = 1): Graph =>
-  graphOf({ start: ['manual@1'], fetch: ['http-fetch@5', { url }], agree: ['identical@1'], pay: [`safe-calls@${version}`, settings] }, [
+export const payListGraph = (url: string, settings: Settings = payListSettings()): Graph =>
+  graphOf({ start: ['manual@1'], fetch: ['http-fetch@5', { url }], agree: ['identical@1'], pay: ['safe-calls@3', settings] }, [
     'start.run > fetch.run',
     'fetch.body > agree.value',
     'agree.value > pay.items',
@@ -65,4 +65,4 @@ export const payListGraph = (url: string, settings: Settings = payListSettings()
 
 /** A manual workflow in which the Safe calls brick `pay` has these values typed into its inputs. */
 export const manualCallsGraph = (settings: Settings, inputs: Record<string, string> = {}): Graph =>
-  graphOf({ start: ['manual@1'], pay: ['safe-calls@1', { ...settings, $inputs: inputs }] }, ['start.run > pay.run'])
+  graphOf({ start: ['manual@1'], pay: ['safe-calls@3', { ...settings, $inputs: inputs }] }, ['start.run > pay.run'])

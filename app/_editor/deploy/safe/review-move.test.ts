@@ -27,7 +27,7 @@ function stepOf(graph: Graph) {
 
 const amounts = [{ field: 'amount', token: TOKEN, decimals: 6 }]
 const confirmedList = { chain: 'eip155:31337', id: 'id', fields: ['to'], amounts, currency: ['USD', TOKEN], idCase: 'mixed' }
-const list = payListGraph('https://example.com', { ...payListSettings(), confirmedList }, 2)
+const list = payListGraph('https://example.com', { ...payListSettings(), confirmedList })
 const review = (changes: Partial<MoveForm> = {}, read: SafeContent = content) =>
   reviewMove(
     stepOf(list),
@@ -69,7 +69,7 @@ it.each([
 })
 
 it('replaces every address of ordered calls, and asks for a function’s decimals if the token’s differ', () => {
-  const step = stepOf(graphOf({ pay: ['safe-calls@2', depositSettings()] }, []))
+  const step = stepOf(graphOf({ pay: ['safe-calls@3', depositSettings()] }, []))
   expect(step.addresses.map(({ kind }) => kind)).toEqual(['token', 'contract'])
   const addresses = Object.fromEntries(step.addresses.map(({ address, kind }) => [address, kind === 'token' ? token : vault]))
   const form = { ...initialMoveForm(step, chain.id), safe, addresses, amounts: { 0: '5' } }
@@ -87,7 +87,7 @@ it('gives a parameter the new value', () => {
 
 it.each(['1e3', '.5'])('asks again for an allowance that is written as %s', (allowance) => {
   const calls = payListSettings().calls.map((call) => ({ ...call, allowance }))
-  const { amounts } = stepOf(payListGraph('https://example.com', { ...payListSettings(), calls }, 2))
+  const { amounts } = stepOf(payListGraph('https://example.com', { ...payListSettings(), calls }))
   expect(amounts).toMatchObject([{ key: 'allowance', old: allowance }])
 })
 
@@ -101,7 +101,7 @@ it.each([
   ['the same chain’s coin', coinCall, 'eip155:31337', '', '2'],
   ['another chain’s coin', coinCall, chain.id, '', ''],
 ])('proposes the old allowance only for the same asset: %s', (_, call, id, entered, proposed) => {
-  const step = stepOf(graphOf({ pay: ['safe-calls@2', { ...payListSettings(), calls: [call] }] }, []))
+  const step = stepOf(graphOf({ pay: ['safe-calls@3', { ...payListSettings(), calls: [call] }] }, []))
   const form = { ...initialMoveForm(step, id), addresses: { [TOKEN]: entered } }
   expect(reviewMove(step, form, { ...chain, id }, content).amounts.map(({ text }) => text)).toEqual([proposed])
 })

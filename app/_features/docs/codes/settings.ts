@@ -31,12 +31,6 @@ export const settingsCodes: CodeGroup = {
       cause: 'The schedule has a field for seconds. A run takes several seconds, and runs that are due during that time are skipped.',
       remedy: 'Use five fields, so that the workflow runs at most once a minute.',
     },
-    finality_ignored: {
-      title: 'The brick ignores the chain’s finality',
-      cause:
-        'The default “Finality” of this brick version is fixed, and differs from the chain’s. On a chain that mines only for transactions, the block that it waits for may never come.',
-      remedy: 'Choose the setting that the warning names, or replace the brick with its newest version.',
-    },
     finality_differs: {
       title: 'Operators’ nodes use another finality',
       cause:

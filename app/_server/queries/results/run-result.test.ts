@@ -32,7 +32,7 @@ const payment: RunFacts = {
   heldRows: 0,
   settlements: [row],
   events: reviewed(['1', '2']),
-  steps: [{ id: 'pay', brick: 'safe-calls', version: 2, config }],
+  steps: [{ id: 'pay', brick: 'safe-calls', version: 3, config }],
   points: [{ slot: 0, node: 'pay' }],
 }
 const unsent = { status: 'failed', settlements: [], events: failed('delivery_reverted') }
@@ -83,7 +83,7 @@ test('a token has its symbol, and an allowance is that of the last review', () =
   const facts: RunFacts = {
     ...payment,
     events: events(review('700'), review('600')),
-    steps: [{ id: 'pay', brick: 'safe-calls', version: 2, config: { ...config, calls } }],
+    steps: [{ id: 'pay', brick: 'safe-calls', version: 3, config: { ...config, calls } }],
     settlements: [{ ...row, payload: encodeSafePayload({ safe: address('5'), job: zeroHash, run: zeroHash, rules: [], items }) }],
   }
   expect(resultOfRun({ ...facts, symbolOf: () => 'USDC' })).toMatchObject({

@@ -50,10 +50,7 @@ export const command: Command = {
     const ofList = graph && !isAdding && (await confirmListInWorkflow(graph, readerId, first, context))
     if (ofList) return finish(ofList, { target, before: graph, json: values.json })
     const listFlag = Object.keys(LIST_OPTIONS).find((name) => name in values)
-    if (listFlag)
-      throw new UsageError(
-        `--${listFlag} needs a workflow in which version 2 of Safe calls pays a list. Pass a saved list with --response.`,
-      )
+    if (listFlag) throw new UsageError(`--${listFlag} needs a workflow in which Safe calls pays a list. Pass a saved list with --response.`)
     const output = { target, json: values.json, hasRpc: rpcUrls !== undefined }
     if (graph && !isAdding) return finish(await confirmAgain(graph, readerId, first, context), { ...output, before: graph })
 

@@ -33,7 +33,7 @@ test('calls of a function are similar only on the same contract', () => {
 function listJob({ url = 'https://a.example', field = 'id', origin = 'source' } = {}) {
   const steps = [
     { id: 'list', brick: 'http-fetch', version: 5, config: { url }, inputs: {} },
-    { id: 'pay', brick: 'safe-calls', version: 2, config: {}, inputs: { items: { node: 'list', port: 'body' } } },
+    { id: 'pay', brick: 'safe-calls', version: 3, config: {}, inputs: { items: { node: 'list', port: 'body' } } },
   ]
   const account = { node: 'pay', ids: { input: 'items', field }, paymentId: { main: { node: 'list', origin } } }
   return { content: { plan: { steps }, types: {} }, account }

@@ -79,7 +79,7 @@ const reads = ({ origin }: Places, field: string, as: string): Brick[] => [
 const safeCalls = ({ safe, payroll }: Places, config: Brick[3]): Brick => [
   'pay',
   'safe-calls',
-  1,
+  3,
   { chain: CHAIN, safe, job: payroll, ...config },
 ]
 const transfer = ({ token }: Places, to = '{{to}}', amount = '{{amount}}') => ({
@@ -249,13 +249,6 @@ export const WORKFLOWS = {
 
 export type WorkflowName = keyof typeof WORKFLOWS
 
-/** Successive revisions go through the versions of Safe calls that have a workflow’s settings. */
-function safeCallsVersion({ rounds, owedEachTime }: NonNullable<Brick[3]>, revision: number): number {
-  if (rounds) return 3
-  const versions = owedEachTime ? [2, 3] : [1, 2, 3]
-  return versions[(revision - 1) % versions.length] ?? 3
-}
-
 /** Builds a workflow’s graph. Each revision renames the trigger and the write. */
 export function graphOf({ bricks, wires }: Workflow, places: Places, revision: number): Graph {
   const rename = (id: string) => (id === 'start' || id === 'pay' ? `${id}${revision}` : id)
@@ -265,7 +258,7 @@ export function graphOf({ bricks, wires }: Workflow, places: Places, revision: n
     nodes: bricks(places).map(([id, brick, version, config = {}]) => ({
       id: rename(id),
       brick,
-      version: brick === 'safe-calls' ? safeCallsVersion(config, revision) : version,
+      version,
       config,
       position: { x: 0, y: 0 },
     })),

@@ -18,7 +18,7 @@ const task = {
 }
 
 const calls = [{ action: 'transfer', contract: TOKEN, decimals: 6, allowance: '100', to: VAULT, amount: '10' }]
-const payment = (job: string, settings = {}) => ['safe-calls@2', { safe: SAFE, job, calls, ...settings }]
+const payment = (job: string, settings = {}) => ['safe-calls@3', { safe: SAFE, job, calls, ...settings }]
 const nodes = { start: ['interval@1'], plain: payment('Rent'), keyed: payment('Wages', { owedEachTime: true }) }
 const bundle = makeBundle(compile(graphOf(nodes, ['start.run > plain.run', 'start.run > keyed.run']), catalogue).compiled)
 

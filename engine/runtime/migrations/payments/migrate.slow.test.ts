@@ -18,7 +18,7 @@ const { query } = payments
 const { deps, clock } = payments.coordinator
 
 const PAY = { action: 'pay', allowance: '10' }
-const listGraph = (safe) => payments.listGraph(safe, { calls: [PAY] }, 1)
+const listGraph = (safe) => payments.listGraph(safe, { calls: [PAY] })
 const rentGraph = (safe) => manualCallsGraph({ safe: safe.address, job: 'rent', calls: [{ ...PAY, to: payeeOf(1), amount: '5' }] })
 
 /** Lets a report of 5 ETH fail, and stores it as 0.5.0 did. */

@@ -38,7 +38,7 @@ async function outlastWait() {
 
 async function openJob(graph?, safe?) {
   const own = safe ?? (await openSafe(payments.url))
-  const job = await payments.deploy(own, graph?.(own) ?? payments.listGraph(own, {}, 2))
+  const job = await payments.deploy(own, graph?.(own) ?? payments.listGraph(own))
   const { id } = job.queue
   await own.grant(job.account, job.forwarder)
   const rows = () => query('select * from payment where deployment_id = $1 and done_ms is not null order by done_ms, id, variant', [id])
@@ -288,7 +288,7 @@ test('a restore gets back the payments of the runs that it has lost, and a payda
   const rent = await openJob(({ address, token }) => {
     const calls = [{ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), amount: '3', allowance: '1000' }]
     const start = ['interval@1', { everyMs: HOUR_MS, spreadMs: 0, anchor: new Date(anchorMs).toISOString().replace('.000', '') }]
-    return graphOf({ start, pay: ['safe-calls@2', { safe: address, job: 'Rent', calls, owedEachTime: true }] }, ['start.run > pay.run'])
+    return graphOf({ start, pay: ['safe-calls@3', { safe: address, job: 'Rent', calls, owedEachTime: true }] }, ['start.run > pay.run'])
   })
   const job = await openJob()
   await job.run({ 1: '10' })

@@ -47,7 +47,7 @@ export const batchReportOf = (batch: Partial<SafePayload>) => ({
 const ONE_PAYMENT = { safe: SAFE, job: 'bonus', calls: [{ action: 'pay', allowance: '10', to: VAULT, amount: '1' }] }
 
 /** A workflow whose step `pay` takes its id from the state. */
-export const countedIdGraph = graphOf({ start: ['manual@1'], count: ['counter@1'], pay: ['safe-calls@1', ONE_PAYMENT] }, [
+export const countedIdGraph = graphOf({ start: ['manual@1'], count: ['counter@1'], pay: ['safe-calls@3', ONE_PAYMENT] }, [
   'start.run > count.run',
   'count.value > pay.onceId',
 ])

@@ -28,7 +28,7 @@ const range = (length: number, first = 1) => Array.from({ length }, (_, at) => f
 
 async function openJob({ settings = {}, graph = undefined, operators = OPERATORS, isSetUp = true } = {}) {
   const safe = await openSafe(payments.url)
-  const job = await payments.deploy(safe, graph?.(safe) ?? payments.listGraph(safe, settings, 2), operators)
+  const job = await payments.deploy(safe, graph?.(safe) ?? payments.listGraph(safe, settings), operators)
   if (isSetUp) await job.setUp()
   const paid = (...ids: number[]) => Promise.all(ids.map(async (id) => Number(await safe.tokensOf(payeeOf(id))) / 1e6))
   const reasons = async () => (await job.openItems()).map(({ reason }) => reason).sort()
@@ -100,7 +100,7 @@ test('rows that cannot be paid hold up only themselves, have one item each, and 
 test('messages pay their lists without counting a row in flight twice, or paying another spelling of its id', async () => {
   const hook = { auth: 'ed25519', publicKey: senderKey, payload: 'fields', fields: { rows: 'json' }, sample: '{"rows":[]}' }
   const graph = ({ address, token }) =>
-    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@2', { ...payListSettings({ safe: address, token }), maxItems: 1 }] }, [
+    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@3', { ...payListSettings({ safe: address, token }), maxItems: 1 }] }, [
       'in.rows > pay.items',
     ])
   const job = await openJob({ graph })
@@ -181,7 +181,7 @@ test.each([['simulated workers', [], 1_000], ...(IS_FULL_RUN ? [['nodes', OPERAT
     const rows = ids.map((id) => row(id, id, '0.01'))
     const settings = { calls: [{ action: 'pay', allowance: '10' }] }
     const graph = (safe) => {
-      const manual = payments.listGraph(safe, settings, 2)
+      const manual = payments.listGraph(safe, settings)
       return { ...manual, nodes: manual.nodes.with(0, { ...manual.nodes[0], brick: 'cron', config: { expression: '0 9 15 * *' } }) }
     }
     await payments.restart()

@@ -48,8 +48,8 @@ export async function openPayments(otherHosts: readonly string[] = []) {
     return blocks.length === settlements.length && blocks.some((block) => block > final.number)
   }
 
-  const listGraph = ({ address, token }: TestSafe, settings = {}, version = 1) =>
-    payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings }, version)
+  const listGraph = ({ address, token }: TestSafe, settings = {}) =>
+    payListGraph(api.origin, { ...payListSettings({ safe: address, token }), ...settings })
 
   /** Deploys a workflow whose brick `pay` uses a Safe. By default it pays the API’s list. */
   async function deploy(safe: TestSafe, graph: Graph = listGraph(safe), operators = OPERATORS, existing?: Hex) {

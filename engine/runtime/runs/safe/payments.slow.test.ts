@@ -73,7 +73,7 @@ test('a message whose id looked paid holds up no other, and is sent when a reorg
   const hook = { auth: 'ed25519', publicKey: senderKey, idAt: 'body.id', repeats: 'id', ...fields }
   const call = ({ token }) => ({ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), allowance: '1000' })
   const graph = (safe) =>
-    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@1', { safe: safe.address, job: 'orders', calls: [call(safe)] }] }, [
+    graphOf({ in: ['webhook@2', hook], pay: ['safe-calls@3', { safe: safe.address, job: 'orders', calls: [call(safe)] }] }, [
       'in.value > pay.amount',
       'in.value > pay.onceId',
     ])
@@ -90,7 +90,7 @@ test('a message whose id looked paid holds up no other, and is sent when a reorg
 
 test('a workflow whose state waits for the delivery sends a paid batch, and still announces nothing', async () => {
   const call = ({ token }) => ({ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), amount: '3', allowance: '1000' })
-  const pay = (safe) => ['safe-calls@1', { safe: safe.address, job: 'bonus', calls: [call(safe)], $inputs: { onceId: 'a' } }]
+  const pay = (safe) => ['safe-calls@3', { safe: safe.address, job: 'bonus', calls: [call(safe)], $inputs: { onceId: 'a' } }]
   const graph = (safe) =>
     graphOf({ start: ['manual@1'], count: ['counter@1'], pay: pay(safe) }, ['start.run > count.run', 'start.run > pay.run'])
   const job = await openJob({ graph })

@@ -23,7 +23,7 @@ const rowOf = (amount: bigint, index: number) => ({
 
 test('a row that exceeds the Safe’s tokens holds no other row, and choosing them reads no symbol', async () => {
   const account = accountOf(
-    bundleOf(payListGraph('https://example.com', payListSettings({ safe, token }), 2)).content,
+    bundleOf(payListGraph('https://example.com', payListSettings({ safe, token }))).content,
     catalogueOf(bricks),
     'pay',
   )

@@ -13,8 +13,7 @@ const { deps } = payments.coordinator
 
 const PAY = { action: 'pay', allowance: '10' }
 const fund = (safe: TestSafe, coins: string) => minerOf(payments.url).setBalance({ address: safe.address, value: parseEther(coins) })
-const deployList = (safe: TestSafe, settings = {}, version = 2) =>
-  payments.deploy(safe, payments.listGraph(safe, { calls: [PAY], ...settings }, version), [])
+const deployList = (safe: TestSafe, settings = {}) => payments.deploy(safe, payments.listGraph(safe, { calls: [PAY], ...settings }), [])
 type Job = Awaited<ReturnType<typeof deployList>>
 
 async function stateOf({ queue }: Job, options = {}): Promise<string> {

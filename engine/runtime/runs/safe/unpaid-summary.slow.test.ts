@@ -30,7 +30,7 @@ const { deps, installation } = payments.coordinator
 
 async function openJob(operators: typeof OPERATORS) {
   const safe = await openSafe(payments.url)
-  const list = payments.listGraph(safe, { calls: [{ action: 'pay', allowance: '10' }] }, 2)
+  const list = payments.listGraph(safe, { calls: [{ action: 'pay', allowance: '10' }] })
   const tell = graphOf({ tell: ['notify@6', { url: receiver.origin, message: '{{summary}}' }] }, ['pay.summary > tell.summary'])
   const job = await payments.deploy(
     safe,
@@ -152,7 +152,7 @@ test.each([
   const graph = graphOf(
     {
       start: ['manual@1'],
-      pay: ['safe-calls@2', { safe: safe.address, job: 'rent', calls, $inputs }],
+      pay: ['safe-calls@3', { safe: safe.address, job: 'rent', calls, $inputs }],
       tell: ['notify@6', { url: receiver.origin, message: '{{summary}}' }],
     },
     ['start.run > pay.run', 'pay.summary > tell.summary'],
@@ -168,7 +168,7 @@ test.each([
 })
 
 test('an extra run may repeat work unless every call has a lasting id and every message waits for one', () => {
-  const list = payments.listGraph({ address: `0x${'5a'.repeat(20)}`, token: `0x${'5b'.repeat(20)}` }, {}, 2)
+  const list = payments.listGraph({ address: `0x${'5a'.repeat(20)}`, token: `0x${'5b'.repeat(20)}` })
   function repeatsWith(...parts: Parameters<typeof graphOf>) {
     const { nodes, wires } = graphOf(...parts)
     return mayRepeatWork(bundleOf({ ...list, nodes: [...list.nodes, ...nodes], wires: [...list.wires, ...wires] }).content, deps.catalogue)

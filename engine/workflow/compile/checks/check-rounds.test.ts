@@ -28,8 +28,8 @@ const read = (trigger: string) => `${trigger}.run > fetch.run, fetch.body > agre
 const direct = (trigger: string) => `${read(trigger)}, agree.value > pay.items`
 const through = (id: string) => `${read('cron')}, agree.value > ${id}.rows, ${id}.value > pay.items`
 
-function compileWires(wires: string, settings: object, version = 3) {
-  const pay: Node = [`safe-calls@${version}`, { safe: SAFE, job: 'one', forEach: true, idField: 'address', calls, ...settings }]
+function compileWires(wires: string, settings: object) {
+  const pay: Node = ['safe-calls@3', { safe: SAFE, job: 'one', forEach: true, idField: 'address', calls, ...settings }]
   const used = Object.entries(NODES).filter(([id]) => wires.includes(`${id}.`))
   return compile(graphOf({ ...Object.fromEntries(used), pay }, wires.split(', ')), catalogue)
 }
@@ -57,16 +57,14 @@ it.each([
 })
 
 it.each([
-  [1, direct('cron'), {}, true],
-  [2, direct('cron'), {}, true],
-  [3, direct('cron'), {}, true],
-  [3, direct('cron'), { idField: 'item.Address' }, true],
-  [3, direct('cron'), { idField: 'item', calls: [{ ...calls[0], to: '{{item}}', amount: '1' }] }, true],
-  [3, direct('cron'), { idField: 'invoice' }, false],
-  [3, direct('cron'), COLUMN, false],
-  [3, direct('form'), {}, false],
-])('version %i, %s, %j: warns that each address is paid only once: %s', (version, wires, settings, expected) => {
-  const { compiled, diagnostics } = compileWires(wires, settings, version)
+  [direct('cron'), {}, true],
+  [direct('cron'), { idField: 'item.Address' }, true],
+  [direct('cron'), { idField: 'item', calls: [{ ...calls[0], to: '{{item}}', amount: '1' }] }, true],
+  [direct('cron'), { idField: 'invoice' }, false],
+  [direct('cron'), COLUMN, false],
+  [direct('form'), {}, false],
+])('%s, %j: warns that each address is paid only once: %s', (wires, settings, expected) => {
+  const { compiled, diagnostics } = compileWires(wires, settings)
   expect(compiled).toBeDefined()
   expect(diagnostics.some(({ code }) => code === 'payment_may_be_skipped')).toBe(expected)
 })

@@ -13,7 +13,7 @@ export const PAY_LIST_SIZE_REMEDY =
 
 /** Why the unread columns of such a list still count. */
 export const UNREAD_FIELDS_REMEDY =
-  'Columns that nothing reads are left out only if Identical gets the rows themselves, and only filters and Safe calls 3 or later read its value.'
+  'Columns that nothing reads are left out only if Identical gets the rows themselves, and only filters and Safe calls read its value.'
 
 /**
  * Returns the rows at the agree brick `id` without the fields that no later step reads. Returns undefined if a step could read any field,
@@ -31,7 +31,7 @@ export function withoutUnreadFields(rows: Json | undefined, id: string, plan: Pl
       const list = definition?.data?.payList?.(config)
       const passesRows =
         definition?.data?.itemFilter?.(config).readsOnlyFields || (port === 'value' && definition?.flow?.passesValue?.(config))
-      if (list?.dropsUnreadFields && port === list.port) lists.push(list)
+      if (list && port === list.port) lists.push(list)
       else if (passesRows) carriers.add(reader)
       else return undefined
     }

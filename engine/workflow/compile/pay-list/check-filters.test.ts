@@ -8,7 +8,7 @@ import { graphOf, payListSettings } from '../safe-calls.fixture'
 const CANCELLED = '$.payouts[?@.status != "cancelled"]'
 const SCRIPT = { code: 'function main({ value }) { return value }', inputs: { value: 'list<json>' }, output: 'json' }
 
-function warningsOf(path: string, { version = 2, pay = {}, isScripted = false } = {}) {
+function warningsOf(path: string, { pay = {}, isScripted = false } = {}) {
   const graph = graphOf(
     {
       start: ['manual@1'],
@@ -16,7 +16,7 @@ function warningsOf(path: string, { version = 2, pay = {}, isScripted = false } 
       read: ['json-select@6', { path, as: 'json', take: 'all' }],
       next: isScripted ? ['script@2', SCRIPT] : ['list@2', { operation: 'slice', items: 'any' }],
       agree: ['identical@1'],
-      pay: [`safe-calls@${version}`, { ...payListSettings(), ...pay }],
+      pay: ['safe-calls@3', { ...payListSettings(), ...pay }],
     },
     ['start.run > fetch.run', 'fetch.body > read.json', 'read.value > next.value', 'next.value > agree.value', 'agree.value > pay.items'],
   )
@@ -70,7 +70,6 @@ it.each([
 it('needs no warning where a run holds the rows without the field', () => expect(warningsOf(CANCELLED)).toEqual([]))
 
 it.each([
-  ['version 1 pays', CANCELLED, { version: 1 }],
   ['a Script lies in between', CANCELLED, { isScripted: true }],
   ['the filter tests their parent', '$.batches[? (@.status != "cancelled")].rows[*]', {}],
 ])('warns with a fix if %s', (_, path, options) => {
@@ -83,7 +82,7 @@ it.each([
 })
 
 it.each(['!@.cancelled', '@.kind == "bonus" || @.status != "cancelled"'])('does not rewrite %s, which may want such items', (condition) =>
-  expect(warningsOf(`$[?${condition}]`, { version: 1 }).map(fixesOf)).toEqual([[]]),
+  expect(warningsOf(`$[?${condition}]`, { isScripted: true }).map(fixesOf)).toMatchObject([[{ path: 'optionalFields' }]]),
 )
 
 it('asks about a flag that all good rows lack, before a run holds them', () => {

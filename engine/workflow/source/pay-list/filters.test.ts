@@ -20,7 +20,7 @@ const filtered = (path: string, pay: object = {}, csvVersion?: number): Graph =>
       ...(csvVersion && { read: [`csv@${csvVersion}`, {}] }),
       filter: ['json-select@6', { path, ...all }],
       agree: ['identical@1'],
-      pay: ['safe-calls@2', { ...payListSettings(), ...pay }],
+      pay: ['safe-calls@3', { ...payListSettings(), ...pay }],
     },
     [
       'start.run > fetch.run',

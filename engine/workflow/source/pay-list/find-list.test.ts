@@ -20,7 +20,7 @@ function lineOf(line: string, settings = {}) {
   const ids = [...line.split(' '), 'pay']
   const inputOf = (id: string) => (id === 'pay' ? 'items' : NODES[id][0].startsWith('json') ? 'json' : 'value')
   const wires = ids.slice(1).map((id, at) => `${ids[at]}.value > ${id}.${inputOf(id)}`)
-  return graphOf({ ...NODES, pay: ['safe-calls@2', { ...payListSettings(), ...settings }] }, wires)
+  return graphOf({ ...NODES, pay: ['safe-calls@3', { ...payListSettings(), ...settings }] }, wires)
 }
 
 test.each([

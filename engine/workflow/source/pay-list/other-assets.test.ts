@@ -1,9 +1,7 @@
 import { zeroAddress } from 'viem'
 import { describe, expect, it } from 'vitest'
-import { replacedV2 } from '../../../../bricks/safe-calls/replaced-v2'
 import { catalogue } from '../../../analysis/consequences/version'
 import { TEST_TOKEN } from '../../../contracts/sample-addresses'
-import { compile } from '../../compile/compile'
 import { payListSettings, TOKEN, VAULT } from '../../compile/safe-calls.fixture'
 import type { Graph } from '../../graph/graph'
 import { findLists } from './find-list'
@@ -17,7 +15,7 @@ const COINS = { calls: [{ action: 'pay', allowance: '1000' }] }
 const airdrop = (...rows: string[]) => csvOf(rows, 'id,to,amount,token_type,token_address')
 const jsonOf = (...rows: object[]) =>
   JSON.stringify({ payouts: rows.map((row, at) => ({ id: `inv-${at}`, to: PAYEE, amount: 1, ...row })) })
-const graphFor = (text: string, settings = {}, version = 3) => listGraph(text.startsWith('{') ? 'json' : 'csv', {}, settings, version)
+const graphFor = (text: string, settings = {}) => listGraph(text.startsWith('{') ? 'json' : 'csv', {}, settings)
 const listIn = (graph: Graph) => findLists(graph, catalogue)[0]
 const propose = (text: string, graph: Graph, choices = {}) => proposeList(text, listIn(graph), catalogue, choices)
 
@@ -98,7 +96,6 @@ describe('a blank cell in a column that names the asset', () => {
   it.each(['token', 'asset', 'currency'])('is refused in “%s” without a confirmation, whichever rows are left', (column) => {
     const [mixed, rest] = [listOf(column, [TOKEN, '']), listOf(column, [''])]
     expect([...pays(mixed, graphFor(mixed)), ...pays(rest, graphFor(rest))]).toEqual(['paid', NO, NO])
-    expect(pays(rest, graphFor(rest, {}, 2))).toEqual(['paid'])
   })
 
   it('is paid beside the token’s address, or once a list that never fills the column is confirmed', () => {
@@ -107,15 +104,9 @@ describe('a blank cell in a column that names the asset', () => {
     expect(pays(unused, confirm(unused, graphFor(unused)))).toEqual(['paid'])
   })
 
-  it.each([
-    ['a job that sends coins', 'token', 'USDC', COINS, 3],
-    ['a job that sends coins', 'currency', 'USDC', COINS, 3],
-    ['a job that sends coins', 'ccy', 'USDC', COINS, 3],
-    ['version 2 for coins', 'currency', 'USDC', COINS, 2],
-    ['version 2 for a token', 'currency', 'EUR', {}, 2],
-  ])('is paid by %s in “%s”', (_, column, other, settings, version) => {
-    const text = listOf(column, [other, '', ''])
-    const graph = graphFor(text, settings, version)
+  it.each(['token', 'currency', 'ccy'])('is paid by a job that sends coins in “%s”', (column) => {
+    const text = listOf(column, ['USDC', '', ''])
+    const graph = graphFor(text, COINS)
     for (const job of [graph, confirm(text, graph, { currency: [] })]) expect(pays(text, job)).toEqual([NO, 'paid', 'paid'])
   })
 })
@@ -125,9 +116,9 @@ it('pays a recipient who is the id, and is also listed for another asset', () =>
   expect(pays(text, graphFor(text, { idField: 'to' }))).toEqual([NO, 'paid'])
 })
 
-describe.each([2, 3])('confirming in version %i', (version) => {
+describe('confirming', () => {
   const text = csvOf([`1,DAI,${OTHER}`, `1,DAI,${OTHER}`, '1,,', '1,,', `1,USDC,${TOKEN}`], 'id,to,amount,symbol,token_address')
-  const graph = graphFor(text, {}, version)
+  const graph = graphFor(text)
 
   it('offers neither the address nor the symbol of another token', () => {
     const offered = propose(text, graph).questions.flatMap(({ options }) => options.map(({ choices }) => choices))
@@ -149,21 +140,4 @@ it('takes another token’s address as the currency only for the local test toke
 it('ignores a column of addresses on request, if no row has the paid token in it', () => {
   const text = jsonOf({ contract: OTHER })
   expect(pays(text, confirm(text, graphFor(text), { currencyField: '' }))).toEqual(['paid'])
-})
-
-describe('version 2', () => {
-  const text = airdrop(`1,erc20,${TOKEN}`, '1,native,', `1,erc20,${OTHER}`)
-  const graph = graphFor(text, {}, 2)
-
-  it('still pays a row for the coin in tokens, and warns of that', () => {
-    expect(pays(text, graph)).toEqual(['paid', 'paid', NO])
-    expect(compile(graph, catalogue).diagnostics.map(({ message }) => message)).toContainEqual(expect.stringContaining('chain’s coin'))
-  })
-
-  it('names another token that was confirmed as the currency, which an upgrade removes', () => {
-    const { config, node } = listIn(confirm(text, graph, { currency: [OTHER] }))
-    expect(replacedV2.misreads(config, {})).toContain(`pays that token’s rows in ${TOKEN}`)
-    expect(replacedV2.upgrade(node.config).confirmedList.currency).toEqual([])
-    expect(replacedV2.misreads(listIn(confirm(text, graph)).config, {})).toBeUndefined()
-  })
 })

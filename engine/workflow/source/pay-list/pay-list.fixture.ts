@@ -11,19 +11,14 @@ export const csvOf = (ends: readonly string[], header = 'id,to,amount'): string 
 }
 
 /** A workflow whose brick `pay` pays the unconfirmed list that the brick `read` takes from a response. */
-export const listGraph = (
-  format: 'csv' | 'json',
-  reader: Record<string, unknown> = {},
-  settings: Record<string, unknown> = {},
-  version = 3,
-): Graph =>
+export const listGraph = (format: 'csv' | 'json', reader: Record<string, unknown> = {}, settings: Record<string, unknown> = {}): Graph =>
   graphOf(
     {
       start: ['manual@1'],
       fetch: ['http-fetch@6', { url: LIST_URL, ...(format === 'csv' && { expect: 'text' }) }],
       read: format === 'csv' ? ['csv@5', reader] : ['json-select@6', { path: '$.payouts', as: 'json', ...reader }],
       agree: ['identical@1'],
-      pay: [`safe-calls@${version}`, { ...payListSettings(), ...settings }],
+      pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
     },
     [
       'start.run > fetch.run',

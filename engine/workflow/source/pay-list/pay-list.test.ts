@@ -85,7 +85,7 @@ describe('an unconfirmed list', () => {
   it('refuses an amount that CSV reads with the other decimal mark', () =>
     expect(pays(csvOf(['250', '1.500']), listGraph('csv', { decimalMark: 'comma' }))).toEqual([250, FORMAT]))
 
-  it('warns, and is in the checklist with either version', () => {
+  it('warns, and is in the checklist', () => {
     expect(codesOf(listGraph('csv'))).toEqual(['warning list_unconfirmed'])
     expect([listGraph('csv'), payListGraph(LIST_URL)].map(inChecklist)).toEqual([['pay'], ['pay']])
   })
@@ -133,7 +133,7 @@ describe('a header in another case', () => {
   const filter = (path: string, from = 'read') => step('filter', 'json-select@6', { path, as: 'json', take: 'all' }, 'json', from)
   const agree = (from: string) => step('agree', 'identical@1', {}, 'value', from)
   async function rowsBefore(between: readonly ReturnType<typeof step>[], header: string) {
-    const pay = step('pay', 'safe-calls@2', listIn(listGraph('csv')).config, 'items', 'agree')
+    const pay = step('pay', 'safe-calls@3', listIn(listGraph('csv')).config, 'items', 'agree')
     const workflow = workflowFactsOf('read', [...between, pay], catalogue)
     const value = csvOf([header.split(',').length > 3 ? '5,cancelled' : '5'], header)
     return (await runBrick(csv, { inputs: { value }, workflow })).outputs.value
@@ -306,9 +306,8 @@ describe('the preview of a list', () => {
   it('does not ask about a file that ends in a column that nothing reads', () => {
     expect(propose(csvOf(['20,Rent'], 'id,to,amount,memo').trimEnd()).questions).toEqual([])
   })
-  it('counts the rows that it pays, unless released nodes would refuse that setting', () => {
-    const countIn = (version: number) => propose(csvOf(['1', '0', 'TBD', '2']), {}, listGraph('csv', {}, {}, version)).confirmed?.payments
-    expect([countIn(2), countIn(3)]).toEqual([undefined, 2])
+  it('counts the rows that it pays', () => {
+    expect(propose(csvOf(['1', '0', 'TBD', '2'])).confirmed?.payments).toBe(2)
   })
   it('asks about a missing line break only until that is confirmed', () => {
     const text = csvOf(['20', '41']).trimEnd()

@@ -1,11 +1,10 @@
 import { zeroAddress } from 'viem'
-import type { Json } from '../../../../bricks/kit'
-import { type AssetColumns, assetAt, findAssetColumns, hasAddress } from '../../../../bricks/kit/pay-list/asset-columns'
+import { assetAt, findAssetColumns, hasAddress } from '../../../../bricks/kit/pay-list/asset-columns'
 import { countTexts, writtenCell } from '../../../../bricks/kit/pay-list/cells'
 import { currencyFieldsOf, currencyNamesOf } from '../../../../bricks/kit/pay-list/check-currency'
 import { codeOf, foldCurrency, isAccepted } from '../../../../bricks/kit/pay-list/currency'
 import { describeOtherAsset, identifiesAsset, otherAssetsIn } from '../../../../bricks/kit/pay-list/other-assets'
-import type { ConfirmedList, CurrencyFields, PayList } from '../../../../bricks/kit/pay-list/schema'
+import type { ConfirmedList, CurrencyFields } from '../../../../bricks/kit/pay-list/schema'
 import type { Sample } from './propose-notation'
 
 /** Proposes the currency. A list cannot show which one the token is in, so that is asked if it names any, and again for another token. */
@@ -17,8 +16,8 @@ export function proposeCurrency(sample: Sample): Pick<ConfirmedList, 'currency' 
   const fields = proposeCurrencyField(sample, token)
   const withoutOtherAssets = (currency: string[]) => currency.filter((text) => otherAssetsIn([text], list).length === 0)
   const chosen = choices.currency?.map(foldCurrency)
-  if (chosen) return { ...fields, currency: list.checksAssets ? withoutOtherAssets(chosen) : chosen }
-  const columns = assetColumnsOf(rows, list, fields)
+  if (chosen) return { ...fields, currency: withoutOtherAssets(chosen) }
+  const columns = findAssetColumns(rows, reads, fields)
   const named = rows.map((row) => {
     const names = currencyNamesOf(row, reads, fields, columns)
     if (!list.isStandIn) return describeOtherAsset(row, columns, token) ? [] : names
@@ -48,16 +47,10 @@ const spellingsOf = (texts: readonly string[]): string[] =>
     text.slice(0, 42),
   )
 
-/** Returns the asset columns of a list that is confirmed with these fields. Version 2 of Safe calls knows fewer columns of names. */
-function assetColumnsOf(rows: readonly Json[], { reads, checksAssets }: PayList, fields: CurrencyFields): AssetColumns {
-  const columns = findAssetColumns(rows, reads, fields)
-  return checksAssets ? columns : { ...columns, names: columns.addresses }
-}
-
 function proposeCurrencyField({ rows, list, choices, questions }: Sample, token: string): CurrencyFields {
   const { reads, confirmed } = list
   const cellsOf = (field: string) => rows.map((row) => writtenCell(row, field) ?? '')
-  const { addresses, names } = assetColumnsOf(rows, list, {})
+  const { addresses, names } = findAssetColumns(rows, reads, {})
   const withNames = names.filter((field) => cellsOf(field).some((cell) => cell !== '' && !identifiesAsset(cell)))
   const found = [...new Set([...rows.flatMap((row) => currencyFieldsOf(row, reads, {})), ...withNames, ...addresses])]
   const own = addresses.filter((field) => cellsOf(field).some((cell) => assetAt(cell) === token))
@@ -78,7 +71,6 @@ function proposeCurrencyField({ rows, list, choices, questions }: Sample, token:
     })
   function isStated(field: string | undefined): boolean {
     const filled = field === undefined ? 0 : cellsOf(field).filter(Boolean).length
-    if (!list.checksAssets) return filled * 2 > rows.length
     // A blank cell may stand for the chain’s coin, so a job that sends coins pays its row, and a job for a token refuses it.
     return filled > 0 && (token !== zeroAddress || filled === rows.length)
   }

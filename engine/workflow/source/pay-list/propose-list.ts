@@ -87,14 +87,14 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
   proposal.fields = names.length > 0 ? names : ['']
   proposal.firstRows = plain.slice(0, MAX_FIRST_ROWS).map((row) => proposal.fields.map((field) => writtenCell(row, field) ?? ''))
   const namedBy = chooseRounds(found.list, choices)
-  proposal.rounds = namedBy && { namedBy }
+  proposal.rounds = { namedBy }
   const picked = proposeColumns(plain, proposal.fields, found.list.columns, choices, namedBy)
   proposal.columns = picked.columns
   if (questions.push(...picked.questions) > 0) return
   if (namedBy === 'column') {
     const field = proposeRoundField(plain, proposal.fields, picked.columns, {
       chosen: choices.roundField,
-      current: found.list.rounds?.field,
+      current: found.list.rounds.field,
     })
     if (typeof field !== 'string') {
       questions.push(field)
@@ -127,7 +127,7 @@ function complete(proposal: ListProposal, response: string, found: ListInGraph, 
   const filterFields = filterFieldsOf(opened.steps, catalogue, found.node.id)
   proposal.rows = previewRows(rows, withConfirmation(confirmed), filterFields)
   const payments = proposal.rows.filter(({ refusal, amount }) => !refusal && amount !== '0').length
-  const final = withConfirmation({ ...confirmed, ...(payer.list.countsPayments && payments > 0 && { payments }) })
+  const final = withConfirmation({ ...confirmed, ...(payments > 0 && { payments }) })
   proposal.confirmed = final.list.confirmed ?? confirmed
   const steps = opened.steps.map((step) => (step.id === found.node.id ? { ...step, config: final.config } : step))
   doubts.push(...checkListSize({ response: opened.response, read: all, selected: rows }, found, steps, catalogue))

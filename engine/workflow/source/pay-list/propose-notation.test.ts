@@ -12,7 +12,7 @@ function decide(propose, rows, earlier = undefined, choices = {}) {
   const questions = []
   const list = {
     reads: readsOf(TOKEN),
-    checksAssets: true,
+    rounds: { namedBy: 'none' },
     confirmed: earlier && { ...readsOf(TOKEN), currency: [], idCase: 'mixed', ...earlier },
   }
   const proposal = propose({ rows, list, choices, questions })

@@ -10,13 +10,13 @@ import { confirmList, proposeList } from './propose-list'
 const SALARIES = `to,amount\n${PAYEE},3000\n`
 const MONTHS = `to,amount,month\n${PAYEE},3000,May\n${PAYEE},3000,June\n`
 
-function payingWith(version: number): Graph {
+function paying(): Graph {
   const graph = listGraph('csv')
-  const changes: Record<string, object> = { start: { brick: 'cron', config: { expression: '0 9 1 * *' } }, pay: { version } }
+  const changes: Record<string, object> = { start: { brick: 'cron', config: { expression: '0 9 1 * *' } } }
   return { ...graph, nodes: graph.nodes.map((node) => ({ ...node, ...changes[node.id] })) }
 }
 
-function review(text: string, choices: ListChoices, graph = payingWith(3)) {
+function review(text: string, choices: ListChoices, graph = paying()) {
   const [found] = findLists(graph, catalogue)
   if (!found) throw new Error('The graph has no list.')
   const proposal = proposeList(text, found, catalogue, choices)
@@ -28,11 +28,9 @@ function review(text: string, choices: ListChoices, graph = payingWith(3)) {
 }
 
 it('offers rounds when it asks for the id', () => {
-  const roundsOffered = (text: string, graph?: Graph) =>
-    review(text, {}, graph).questions[0]?.options.flatMap(({ choices }) => choices.rounds ?? [])
+  const roundsOffered = (text: string) => review(text, {}).questions[0]?.options.flatMap(({ choices }) => choices.rounds ?? [])
   expect(roundsOffered(SALARIES)).toEqual(['form'])
   expect(roundsOffered(MONTHS)).toEqual(['form', 'column'])
-  expect(roundsOffered(MONTHS, payingWith(2))).toEqual([])
 })
 
 it('makes the recipient the id, and a Form the trigger', () => {
@@ -53,9 +51,8 @@ it('still confirms the recipient as the only id, with a warning', () => {
 })
 
 it.each([
-  [MONTHS, { roundField: 'amount' }, 3],
-  [SALARIES, { rounds: 'column' }, 3],
-  [SALARIES, { rounds: 'form' }, 2],
-] as const)('refuses %j with %j in version %i', (text, choices, version) => {
-  expect(review(text, choices, payingWith(version)).fault?.code).toBe('bad_confirmation')
+  [MONTHS, { roundField: 'amount' }],
+  [SALARIES, { rounds: 'column' }],
+] as const)('refuses %j with %j', (text, choices) => {
+  expect(review(text, choices, paying()).fault?.code).toBe('bad_confirmation')
 })

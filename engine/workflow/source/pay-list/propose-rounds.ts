@@ -7,12 +7,10 @@ import type { ListChoices, ListQuestion } from './choices'
 
 const cannotConfirm = (message: string, remedy: string): Fault => new Fault('bad_confirmation', message, { remedy })
 
-/** Returns who names the rounds: as chosen, or else as in the settings. Undefined if the paying brick has no rounds. @throws {Fault} */
-export function chooseRounds({ rounds: current }: PayList, { rounds, roundField }: ListChoices): ListRounds['namedBy'] | undefined {
+/** Returns who names the rounds: as chosen, or else as in the settings. */
+export function chooseRounds({ rounds: current }: PayList, { rounds, roundField }: ListChoices): ListRounds['namedBy'] {
   const chosen = rounds ?? (roundField === undefined ? undefined : 'column')
-  if (current) return chosen ?? current.namedBy
-  if (chosen === undefined || chosen === 'none') return undefined
-  throw cannotConfirm('This version of the paying brick has no rounds.', 'Upgrade Safe calls to version 3, and confirm the list again.')
+  return chosen ?? current.namedBy
 }
 
 /** Returns the answers to the question for the id that say that the list has none. */
@@ -50,9 +48,9 @@ export function doubtsAboutRounds(before: PayList, { columns, rounds }: PayList)
   const doubts: string[] = []
   if (columns.id === columns.recipient && !isInRounds(rounds))
     doubts.push(
-      `The recipient is the id, so this job pays each address only once, ever. To pay the same addresses again, ${rounds ? 'choose who names the rounds' : 'upgrade Safe calls to version 3, which pays in rounds'}.`,
+      `The recipient is the id, so this job pays each address only once, ever. To pay the same addresses again, choose who names the rounds.`,
     )
-  const hasOtherRounds = rounds?.namedBy !== before.rounds?.namedBy || rounds?.field !== before.rounds?.field
+  const hasOtherRounds = rounds.namedBy !== before.rounds.namedBy || rounds.field !== before.rounds.field
   if (before.reads.id !== '' && hasOtherRounds)
     doubts.push('The rounds have changed, and a round is part of each id. If this job has paid a row before, it pays that row again.')
   return doubts

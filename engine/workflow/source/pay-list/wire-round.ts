@@ -11,10 +11,10 @@ const FIELD = 'round'
  * Form, it loses that wire. The catalogue must have Form.
  */
 export function wireRound(graph: Graph, earlier: PayList, payer: GraphNode, catalogue: Catalogue, notes: string[]): Graph {
-  const port = payerOf(payer, catalogue)?.list.rounds?.port
+  const port = payerOf(payer, catalogue)?.list.rounds.port
   const wireTo = (input: string | undefined) => graph.wires.find(({ to }) => to.node === payer.id && to.port === input)
   if (port === undefined) {
-    const unused = wireTo(earlier.rounds?.port)
+    const unused = wireTo(earlier.rounds.port)
     return unused ? { ...graph, wires: graph.wires.filter((wire) => wire !== unused) } : graph
   }
   if (wireTo(port)) return graph

@@ -80,7 +80,7 @@ export const runLimits: LimitTables = {
       'the brick fails',
     ],
     [
-      'size of that value in a workflow that pays a list with Safe calls 2 or later. From version 3, columns that nothing reads do not count',
+      'size of that value in a workflow that pays a list with Safe calls. Columns that nothing reads do not count',
       bytes(agreedRows.MAX_PAY_LIST_VOTE_BYTES),
       'the brick fails',
     ],
@@ -130,11 +130,7 @@ export const runLimits: LimitTables = {
   ],
   'Chain limits': [
     ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
-    [
-      'calls in one report of [Safe calls](../payments.md)',
-      count(safeCalls.MAX_CALLS),
-      'a list takes several reports. Version 1 fails with `too_many_calls`, and counts paid items too',
-    ],
+    ['calls in one report of [Safe calls](../payments.md)', count(safeCalls.MAX_CALLS), 'a list takes several reports'],
     ['reports of one pay list in one run', count(dueRows.MAX_LIST_REPORTS), 'the other items stay open until a later run pays them'],
     ['length of a contract’s revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
     [

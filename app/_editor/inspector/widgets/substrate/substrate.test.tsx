@@ -10,7 +10,6 @@ import { listEntries } from '@/bricks/kit/substrate/excerpt'
 import { entryName } from '@/bricks/kit/substrate/excerpt-schema'
 import substrateEvent from '@/bricks/substrate-event'
 import substrateRead from '@/bricks/substrate-read'
-import substrateReadV1 from '@/bricks/substrate-read/v1'
 import type { GraphNode } from '@/engine/core'
 import { SYSTEM_ACCOUNT } from '../../../empty/system-account'
 import { conflictValue } from '../../../save/conflict-labels'
@@ -47,11 +46,12 @@ function render(Widget: ComponentType<WidgetProps>, name: string, config: GraphN
 
 describe('without a node, the form', () => {
   const entry = asJson(account)
-  it('shows the stored entry, or the default one of version 1', () => {
+  it('shows the stored entry, and never the example', () => {
     expect(render(EntryWidget, 'entry', { entry })).toContain('value="System.Account"')
     expect(render(EntryWidget, 'entry', {})).not.toContain('Timestamp.Now')
-    expect(render(EntryWidget, 'entry', {}, substrateReadV1)).toContain('value="Timestamp.Now"')
-    expect(render(ArgumentsWidget, 'arguments', {}, substrateReadV1)).toContain('This entry takes none.')
+    expect(render(ArgumentsWidget, 'arguments', { entry: asJson(assetHubEntry('storage', 'Timestamp', 'Now')) })).toContain(
+      'This entry takes none.',
+    )
   })
   it('shows an account with the chain’s prefix', () => {
     const html = render(ArgumentsWidget, 'arguments', { entry, arguments: { key: '5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY' } })

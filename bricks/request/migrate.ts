@@ -1,0 +1,1 @@
+export { migrateRequestTrigger as migrate } from '../kit/watch/migrate'
