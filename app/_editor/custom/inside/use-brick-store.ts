@@ -3,9 +3,10 @@ import { useEffect, useLayoutEffect, useState } from 'react'
 import { type BrickDefinition, type CustomPorts, graphOfDefinition } from '@/engine/core'
 import { loadBricksOnDemand } from '../../catalogue/load-bricks'
 import { type Compiled, withDiagnostics } from '../../state/compiled'
-import { useEditor } from '../../state/context'
+import { useEditor, useEditorStore } from '../../state/context'
 import { createEditorStore, type EditorStore } from '../../state/store'
 import { ownDiagnostics } from './edit-ports'
+import { migrateDefinition } from './migrate-definition'
 
 /** The compiler’s own result behind each filtered one, so that hiding a port brings its diagnostic back. */
 const unfiltered = new WeakMap<Compiled, Compiled>()
@@ -13,8 +14,13 @@ const unfiltered = new WeakMap<Compiled, Compiled>()
 /** Creates the store in which a custom brick is edited. Its diagnostics leave out what a workflow supplies through `ports`. */
 export function useBrickStore(definition: BrickDefinition, available: readonly BrickDefinition[], ports: CustomPorts): EditorStore {
   const bricks = useEditor((state) => state.bricks)
-  // The workflow around a custom brick may supply its trigger and its agreement.
-  const [store] = useState(() => createEditorStore(bricks, graphOfDefinition(definition, available), { plumbing: () => undefined }))
+  const outerStore = useEditorStore()
+  const [store] = useState(() => {
+    const { history, catalogue } = outerStore.getState()
+    const graph = graphOfDefinition(migrateDefinition(definition, history.present, catalogue), available)
+    // The workflow around a custom brick may supply its trigger and its agreement, and the values on which a migration depends.
+    return createEditorStore(bricks, graph, { plumbing: () => undefined, migration: () => undefined })
+  })
   useEffect(() => {
     const controller = new AbortController()
     loadBricksOnDemand(store, controller.signal)
