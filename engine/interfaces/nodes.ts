@@ -172,7 +172,7 @@ export interface VersionTask extends Pick<MemberTask, 'deployment' | 'signedAct'
 export interface Nodes extends Pick<Workers, 'observe' | 'attest' | 'signHandover' | 'signExtrinsic'> {
   signVersion(task: VersionTask): Promise<VersionStatement>
   accept(task: AcceptTask): Promise<Acceptance>
-  /** @throws {Fault} `deployment_moved`; `node_task_invalid` from a node whose version cannot recall. */
+  /** @throws {Fault} `deployment_moved`. */
   recall(task: RecallTask): Promise<RecallResult>
   /**
    * Signs only the outcome slot of a run of any age, which proves its state and delivers nothing. The task’s `signedAct` and `run.act` are

@@ -69,8 +69,8 @@ export async function runEngine(
   const lostPauses = startPauseAdoption(deps)
   const callScan = startCallScan(deps)
   const paymentSync = startPaymentSync(deps)
-  const recalls = startRecallLoop(deps)
   const paymentMigration = startPaymentMigration(deps)
+  const recalls = startRecallLoop(deps, paymentMigration.hasTried)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
     deps.store.listen('phat_deployments', (id) => {

@@ -1,7 +1,7 @@
 import { zeroAddress, zeroHash } from 'viem'
 import { expect, test } from 'vitest'
 import { encodeSafePayload } from '@/bricks/kit/safe/payload'
-import { groupOtherJobs, isComparable, isNewJob, isVersionInUse, itemsOf, judgeOtherJob } from './other-jobs'
+import { groupOtherJobs, isComparable, isNewJob, isVersionInUse, itemsOf, judgeChangedIds, judgeOtherJob } from './other-jobs'
 
 const accountOf = (job, fields) => ({ chain: 'c', safe: 's', job, jobName: job, ids: {}, paymentId: { main: { node: 'list' } }, ...fields })
 const [ASKS, NOTES, NONE] = [[['safe_paid_by_other_job', true]], [['safe_ids_unchecked', undefined]], []]
@@ -71,4 +71,19 @@ test('the items of earlier dry runs are compared too, but do not replace a missi
   const pay = encodeSafePayload({ safe: zeroAddress, job: zeroHash, run: zeroHash, rules: [], items: [{ key: zeroHash, calls: [] }] })
   expect(itemsOf('pay', { pay }, { pay: items })).toMatchObject([{ key: zeroHash }, ...items])
   expect(itemsOf('pay', {}, { pay: items })).toBeUndefined()
+})
+
+test('a new deployment of a job needs a confirmation only while the job’s last version has a changed brick', () => {
+  const account = accountOf('pay', { node: 'pay' })
+  const versionWith = (change) => {
+    const steps = [
+      { id: 'list', inputs: {}, change },
+      { id: 'pay', inputs: { items: { node: 'list' } } },
+    ]
+    return { account, deployment: 'Old', content: { plan: { steps } } }
+  }
+  const [today, changed] = [versionWith(undefined), versionWith('It spells ids differently.')]
+  expect(judgeChangedIds(today, [changed])).toMatchObject([{ code: 'safe_paid_by_other_job', needsConfirmation: true }])
+  expect(judgeChangedIds(today, [today, changed])).toEqual([])
+  expect(judgeChangedIds(today, [{ ...changed, account: accountOf('other', { node: 'pay' }) }])).toEqual([])
 })

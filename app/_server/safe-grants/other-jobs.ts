@@ -3,6 +3,7 @@ import type { DeploymentWarning } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { type BundleContent, loadBundle } from '@/engine/core'
 import {
+  dependsOnChangedStep,
   derivesSameIds,
   type HashedItem,
   hashedItemsOf,
@@ -40,10 +41,20 @@ export async function otherJobWarnings(
   for (const account of accounts) {
     if (!isNewJob(account, kept)) continue
     const items = itemsOf(account.node, calls, earlierItems)
-    const byJob = groupOtherJobs(await findJobsOfSafe(account), account, [...accounts, ...kept])
+    const found = await findJobsOfSafe(account)
+    const byJob = groupOtherJobs(found, account, [...accounts, ...kept])
+    warnings.push(...judgeChangedIds({ content, account }, found))
     warnings.push(...(await Promise.all(byJob.map((versions) => compareJobs({ content, account }, versions, items)))).flat())
   }
   return warnings
+}
+
+/** Warns if a new deployment continues a job whose last version was signed before a brick changed, which may spell its ids differently. */
+export function judgeChangedIds({ content, account }: VersionJob, newestFirst: readonly OtherJob[]): DeploymentWarning[] {
+  const last = newestFirst.find((other) => isSameJob(other.account, account))
+  if (!last || !dependsOnChangedStep(last.content, last.account.node, content)) return []
+  const message = `The job “${account.jobName}” was last signed in the deployment “${last.deployment}”, and a brick before it has changed since. An id that is now spelled differently would be paid again.`
+  return [{ code: 'safe_paid_by_other_job', message, remedy: 'Remove the paid rows from the source first.', needsConfirmation: true }]
 }
 
 /** Returns the items of a step’s dry run and of earlier ones, or undefined without a dry run. */

@@ -8,11 +8,11 @@ import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { endRun } from '../runs/finish'
-import { HELD_RUN } from '../runs/held-version'
 import { type AttestedRun, isPrepared, type LoadedRun, type SharedTask, withVersion } from '../runs/load'
 import { unblockIfDue } from '../runs/unblock-queue'
 import { attest } from './attest'
 import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effects/effect'
+import { endHeldRun } from './end-held-run'
 import { followReports } from './follow-reports'
 import { memberTask } from './member-task'
 import { observe } from './observe'
@@ -58,7 +58,7 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   if (isQueued && (status === 'due' || status === 'observing') && !(await admitQueuedRun(deps, loaded))) return null
   // A queued run that has not started waits in its queue instead. Nodes of the previous release would sign with the former bricks.
   if (isHeld(loaded.bundle) && (status === 'due' || status === 'observing' || status === 'attesting')) {
-    await endRun(deps, loaded.run, status === 'due' ? 'skipped' : 'refused', HELD_RUN)
+    await endHeldRun(deps, loaded)
     return null
   }
   // A release is accepted while another run is in progress, whose state its own run needs.

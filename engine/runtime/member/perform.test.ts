@@ -186,3 +186,11 @@ describe('an effect’s host', () => {
     expect(verdict).toBe('not_lent: HTTP send needs “chain”, which effects cannot access.')
   })
 })
+
+test('a request is not sent with values that a changed brick computes, although its run was signed', async () => {
+  const effect = await effectOf()
+  const migrate = ({ settings }) => ({ verdict: 'corrected', change: 'It spells ids differently.', settings })
+  const deps = depsWith({ version: httpSend.version + 1, migrate })
+  await expect(performAsMember(task, effect, deps)).rejects.toThrow('A brick has changed since this run was signed')
+  expect(deps.http.request).not.toHaveBeenCalled()
+})

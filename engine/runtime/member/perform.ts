@@ -10,7 +10,9 @@ import { mailWithSecrets, withSecrets } from '../../protocol/observe/secrets'
 import { hashOf } from '../../protocol/observe/witness'
 import { MAX_EFFECT_AGE_MS } from '../../protocol/record/effect-limits'
 import type { Bundle, BundleStep } from '../../workflow/bundle/bundle'
+import { isHarmfulIfRepeated } from '../../workflow/compile/migrate-nodes'
 import { findBrick } from '../../workflow/compile/resolve'
+import { dependsOnChangedStep } from '../../workflow/upgrade/compare-inputs'
 import type { SimulatedDeps } from './deps'
 import { evaluateProposal } from './evaluate-proposal'
 import { injectedFaultOf } from './fault-injection'
@@ -49,6 +51,12 @@ export async function performAsMember(
   const trace = (write ? await evaluateAfterWrite(signed, write.node, outputsOfResult(write.result)) : outcome).traces[id]
   const brick = step && findBrick(catalogue, step.brick, step.version)
   if (!step || !brick?.effect || trace?.state !== 'ok' || outcome.kind === 'fail') throw refuse(`The outcome has no effect at ${id}.`)
+  // The signed outcome does not cover an effect’s inputs, and an earlier attempt may have arrived with another spelling of an id.
+  if (isHarmfulIfRepeated(brick) && dependsOnChangedStep(bundle.content, id))
+    throw refuse(
+      'A brick has changed since this run was signed, so it could now send other values.',
+      'Check its receiver, and send it by hand.',
+    )
   const performing = brick.effect.perform({
     config: step.config,
     inputs: trace.inputs,

@@ -87,7 +87,7 @@ export async function verifyTask(
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS + graceMs, deps)
   const verified = await memoizeVerification([...sharedParts(task, deps), isPast], () => verifyShared(task, deps, isPast))
-  // The effects of a past run are still performed, because members check them against the signed outcome.
+  // A past run still proves its state, and performs the effects that no changed brick leads to.
   if (isHeld(verified.bundle) && !isPast) throw refuse(HELD_RUN.reason, HELD_RUN.remedy)
   if (verified.hasOtherGas && !ignoresGas)
     throw refuse('The chain’s setting “Gas multiplier” was changed during this run.', 'The next run uses the new value.')

@@ -54,9 +54,3 @@ export const stateUnavailableFault = (responses: OperatorResponses<unknown>, n: 
       : 'Ask those operators to check “phat node status”.',
     retry: !isRefused(responses, n),
   })
-
-/** A node whose version cannot recall has kept nothing. */
-export function nullIfOldNode(error: unknown): null {
-  if (Fault.from(error).code === 'node_task_invalid') return null
-  throw error
-}

@@ -9,7 +9,7 @@ import type { RuntimeDeps } from '../deps'
 import { deploymentOfTask, type LoadedVersion } from '../runs/load'
 import { writerOf } from '../runs/state'
 import { stateProof } from '../signer-sets/state-proof'
-import { askOperators, nullIfOldNode, stateUnavailableFault } from './ask-operators'
+import { askOperators, stateUnavailableFault } from './ask-operators'
 import { findNextState } from './next-state'
 import { replayProposal } from './replay-proposal'
 import { stateLossOfTask } from './state-loss'
@@ -40,8 +40,8 @@ export async function catchUpState(deps: RuntimeDeps, loaded: LoadedVersion): Pr
   // A quorum must know of a lost state before the first run, which may come before the nodes’ copies.
   const copy = { bundleText: version.bundleText, ...(await stateLossOfTask(deps, deployment)) }
   const responses = await askOperators(deps.clock, operatorCards(operatorsOf(terms) ?? []), async ({ address }) => {
-    const result = await deps.nodes.recall({ ...sender, ...copy, worker: { address } }).catch(nullIfOldNode)
-    return result?.deployments.find((one) => one.deployment.id === deployment.id) ?? []
+    const result = await deps.nodes.recall({ ...sender, ...copy, worker: { address } })
+    return result.deployments.find((one) => one.deployment.id === deployment.id) ?? []
   })
   const { n, q } = quorumOfTerms(terms)
   if (responses.results.length < q) {

@@ -122,10 +122,14 @@ function schedulesRunsWithin(trigger: Brick | undefined, settings: GraphNode['co
   return times && hasRunsWithin(times, spanMs)
 }
 
+/** Whether a brick is a write or an effect that must not be repeated with a corrected value. */
+export const isHarmfulIfRepeated = ({ kind, acceptsCorrections }: Brick): boolean =>
+  (kind === 'settle' || kind === 'effect') && !acceptsCorrections
+
 /** Returns the writes and effects that a corrected value or id could repeat or change, and every node that they depend on. */
 function nodesBeforeRepeatableWork(bricks: ReadonlyMap<string, Brick | undefined>, incoming: ReadonlyMap<string, Wire[]>): Set<string> {
   const idsWhere = (test: (brick: Brick) => boolean) => [...bricks].flatMap(([id, brick]) => (brick && test(brick) ? [id] : []))
-  const work = idsWhere(({ kind, acceptsCorrections }) => (kind === 'settle' || kind === 'effect') && !acceptsCorrections)
+  const work = idsWhere(isHarmfulIfRepeated)
   // A brick that stops the run decides about every write, without a wire.
   const before = new Set(work.length > 0 ? [...work, ...idsWhere(({ flow }) => Boolean(flow?.stopsRun))] : [])
   for (const id of before) for (const { from } of incoming.get(id) ?? []) before.add(from.node)

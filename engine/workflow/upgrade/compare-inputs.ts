@@ -53,12 +53,12 @@ export function compareInputs(running: Content, next: Content): (old: BundleStep
  * Whether a step, or one that its values come from, gives another result than the brick version that the running deployment was signed with.
  * Its stored ids may then be spelled differently, although both versions have the same bricks and settings.
  */
-export function dependsOnChangedStep(running: Pick<Content, 'plan'>, next: Pick<Content, 'plan'>, node: string): boolean {
+export function dependsOnChangedStep(running: Pick<Content, 'plan'>, node: string, next?: Pick<Content, 'plan'>): boolean {
   const behind = new Set([node])
   for (const id of behind) {
     const step = running.plan.steps.find((one) => one.id === id)
     // A version that keeps the signed bundle, such as one with another owner, has the same change.
-    if (step?.change !== undefined && step.change !== next.plan.steps.find((one) => one.id === id)?.change) return true
+    if (step?.change !== undefined && step.change !== next?.plan.steps.find((one) => one.id === id)?.change) return true
     for (const [port, input] of Object.entries(step?.inputs ?? {})) if (port !== 'run') behind.add(input.node)
   }
   return false

@@ -38,7 +38,7 @@ export function listDiscardedState(
   const brickOf = ({ brick, version }: BundleStep) => findBrick(catalogue, brick, version)
   const codeOf = (step: BundleStep) => brickOf(step)?.state?.code?.(step.config)
   const isSameInput = compareInputs(running.content, next.content)
-  const isChanged = ({ id }: BundleStep) => dependsOnChangedStep(running.content, next.content, id)
+  const isChanged = ({ id }: BundleStep) => dependsOnChangedStep(running.content, id, next.content)
   /** The steps with this step’s brick that the other version does not have under their id. */
   const unmatched = (steps: BundleStep[], others: BundleStep[], { brick }: BundleStep) =>
     steps.filter((step) => step.brick === brick && !others.some((other) => other.id === step.id && other.brick === brick))

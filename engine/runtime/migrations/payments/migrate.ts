@@ -14,16 +14,20 @@ const FIRST_RETRY_MS = 5_000
 const MAX_RETRY_MS = 600_000
 
 /** Runs the migration if the database needs it, and retries with backoff until it is complete. */
-export function startPaymentMigration(deps: MigrationDeps): PollLoop {
+export function startPaymentMigration(deps: MigrationDeps): PollLoop & { hasTried(): boolean } {
   const { store, clock } = deps
   const onError = (message: string) => deps.log(`Migrating payments: ${message}`)
   let failures = 0
-  return startPollLoop({ clock, onError, retryMs: FIRST_RETRY_MS }, async ({ signal }) => {
-    if (!(await store.hasPaymentsToMigrate())) return DAY_MS
-    if (!(await untilAborted(signal, migratePayments(deps, signal)))) return backoffDelayMs(failures++, FIRST_RETRY_MS, MAX_RETRY_MS)
-    await store.finishPaymentMigration()
+  let hasTried = false
+  const loop = startPollLoop({ clock, onError, retryMs: FIRST_RETRY_MS }, async ({ signal }) => {
+    const isDue = await store.hasPaymentsToMigrate()
+    const isComplete = !isDue || (await untilAborted(signal, migratePayments(deps, signal)))
+    hasTried = true
+    if (!isComplete) return backoffDelayMs(failures++, FIRST_RETRY_MS, MAX_RETRY_MS)
+    if (isDue) await store.finishPaymentMigration()
     return DAY_MS
   })
+  return { ...loop, hasTried: () => hasTried }
 }
 
 /** Each item keeps its run, slot, time and cause, so no alert is sent. Returns false if an error has left work for another attempt. */

@@ -5,7 +5,7 @@ import { type KeptCall, MAX_KEPT_CALLS } from '../../../protocol/attest/kept-cal
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import type { RuntimeDeps } from '../../deps'
 import { deploymentOfTask, type LoadedVersion } from '../../runs/load'
-import { nullIfOldNode, type OperatorResponses, stateUnavailableFault } from '../ask-operators'
+import { type OperatorResponses, stateUnavailableFault } from '../ask-operators'
 import { countReports } from '../verify-recalled'
 
 /** A node could invent pages for ever, so its list ends after this many, or after this time. */
@@ -67,9 +67,9 @@ export async function collectCalls(deps: RuntimeDeps, loaded: LoadedVersion): Pr
 
 async function readLog({ nodes, clock }: RuntimeDeps, task: DeploymentRecallTask): Promise<CallLog> {
   const endMs = clock.monotonicMs() + PAGING_MS
-  const first = await nodes.recall({ ...task, calls: {} }).catch(nullIfOldNode)
-  const copies = first?.deployments.slice(0, 1) ?? []
-  if (!first?.callPage) return { calls: [], stateWriters: [], sinceMs: Infinity, copies }
+  const first = await nodes.recall({ ...task, calls: {} })
+  const copies = first.deployments.slice(0, 1)
+  if (!first.callPage) return { calls: [], stateWriters: [], sinceMs: Infinity, copies }
   const { calls, stateWriters, sinceMs } = first.callPage
   let { next } = first.callPage
   for (let pages = 1; next && pages < MAX_PAGES && calls.length < MAX_KEPT_CALLS && clock.monotonicMs() < endMs; pages++) {

@@ -10,6 +10,7 @@ import { checkRecoveredCalls } from './check-calls'
 import { recallCalls } from './recall-calls'
 
 const INTERVAL_MS = 5_000
+const MIGRATION_WAIT_MS = 200
 
 /** Recalls the calls of transferred and restored deployments, and checks the calls, paydays and unpaid payments. It is idempotent. */
 export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): Promise<void> {
@@ -26,9 +27,11 @@ export async function reconcileCalls(deps: RuntimeDeps, signal?: AbortSignal): P
 }
 
 /** Starts the loop that makes every call which nodes have signed, and every payday, either a delivery or an open item. */
-export function startRecallLoop(deps: RuntimeDeps): PollLoop {
+export function startRecallLoop(deps: RuntimeDeps, hasMigratedPayments: () => boolean): PollLoop {
   const onError = (message: string) => deps.log(`Recovering calls from nodes: ${message}`)
   return startPollLoop({ clock: deps.clock, onError, retryMs: INTERVAL_MS }, async ({ signal }) => {
+    // A recovered call is checked as final only once, so its item must have its payments by then.
+    if (!hasMigratedPayments()) return MIGRATION_WAIT_MS
     await untilAborted(signal, reconcileCalls(deps, signal))
     return INTERVAL_MS
   })
