@@ -5,7 +5,7 @@ import { applyFix } from './apply-fix'
 import { keepSecret } from './keep-secret'
 
 const KEY = 'hunter2/hunter2'
-const fetch = (id: string) => ({ id, brick: 'http-fetch', version: 3, config: { url: 'https://example.com/' }, position: { x: 0, y: 0 } })
+const fetch = (id: string) => ({ id, brick: 'http-fetch', version: 7, config: { url: 'https://example.com/' }, position: { x: 0, y: 0 } })
 const graphOf = (...parameters: Parameter[]): Graph => withParameters({ ...emptyGraph(), nodes: [fetch('a'), fetch('b')] }, parameters)
 const parameter = (name: string, value: Parameter['default'], ...settings: Parameter['settings']): Parameter => ({
   name,
@@ -55,7 +55,7 @@ describe('a fix of a setting that shares its parameter', () => {
   it.each<[Fix, Parameter['settings']]>([
     [{ kind: 'rename-setting', title: '', node: 'a', path: 'timeout', to: 'timeoutMs' }, [{ ...other, node: 'a' }, other]],
     [{ kind: 'remove-setting', title: '', node: 'a', path: 'timeout' }, [other]],
-    [{ kind: 'upgrade-node', title: '', node: 'a', version: 3, config: { timeout: 5 } }, [other]],
+    [{ kind: 'upgrade-node', title: '', node: 'a', version: 7, config: { timeout: 5 } }, [other]],
   ])('changes no other brick: $kind', (fix, settings) => {
     const { nodes, meta } = fixed(graph, fix)
     expect(nodes[1]).toEqual(graph.nodes[1])

@@ -72,8 +72,8 @@ const tell = ({ origin }: Places): Brick => ['tell', 'notify', 6, { url: `${orig
 const tells = (id: string) => [`${id} tell.id`, 'pay.delivered tell.run']
 const writesOnce = (id: string) => [`${id} dedupe.value`, 'dedupe.value pay.id', ...tells('dedupe.value')]
 const reads = ({ origin }: Places, field: string, as: string): Brick[] => [
-  ['fetch', 'http-fetch', 6, { url: `${origin}/source` }],
-  ['select', 'json-select', 6, { path: `$.${field}`, as }],
+  ['fetch', 'http-fetch', 7, { url: `${origin}/source` }],
+  ['select', 'json-select', 7, { path: `$.${field}`, as }],
   ['agree', 'identical', 1],
 ]
 const safeCalls = ({ safe, payroll }: Places, config: Brick[3]): Brick => [
@@ -206,7 +206,7 @@ export const WORKFLOWS = {
     answers: 'functions',
     bricks: (at) => [
       ['start', 'request', 2, { chain: CHAIN, protocol: 'functions', consumers: [at.shop], source: SAMPLE_FUNCTIONS_SOURCE }],
-      ['select', 'json-select', 6, { path: '$[0]', as: 'decimal' }],
+      ['select', 'json-select', 7, { path: '$[0]', as: 'decimal' }],
       ['pay', 'answer', 1, { protocol: 'functions', decimals: 0 }],
     ],
     wires: ['start.request pay.request', 'start.args select.json', 'select.value pay.response'],

@@ -15,8 +15,8 @@ export const listGraph = (format: 'csv' | 'json', reader: Record<string, unknown
   graphOf(
     {
       start: ['manual@1'],
-      fetch: ['http-fetch@6', { url: LIST_URL, ...(format === 'csv' && { expect: 'text' }) }],
-      read: format === 'csv' ? ['csv@5', reader] : ['json-select@6', { path: '$.payouts', as: 'json', ...reader }],
+      fetch: ['http-fetch@7', { url: LIST_URL, ...(format === 'csv' && { expect: 'text' }) }],
+      read: format === 'csv' ? ['csv@6', reader] : ['json-select@7', { path: '$.payouts', as: 'json', ...reader }],
       agree: ['identical@1'],
       pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
     },
