@@ -114,7 +114,7 @@ test('the README’s tour works word for word, from lying workers to verified ev
   await test.step('the chain says what the page says', async () => {
     const runId = new URL(page.url()).pathname.split('/').at(-1)
     const evidence = await (await page.request.get(`/api/v1/runs/${runId}/evidence`)).json()
-    expect(evidence).toMatchObject({ format: 'phat.evidence/3', reports: [{ anchor: ANCHOR_ADDRESS }] })
+    expect(evidence).toMatchObject({ format: 'phat.evidence/8', reports: [{ anchor: ANCHOR_ADDRESS }] })
     const { receiver } = evidence.reports[0].report
     const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
     const feed = { address: receiver, abi: aggregator } as const

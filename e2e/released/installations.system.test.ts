@@ -1,4 +1,5 @@
-import { execFileSync } from 'node:child_process'
+import { EXIT } from '@/engine/cli/command'
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { createPublicClient, getAddress, http, parseAbi } from 'viem'
@@ -103,8 +104,9 @@ describe.each(selected)('release $name, started from its $source', ({ name: rele
       for (const part of [...SIGNED_PARTS, 'deployment'] as const) expect(now[part], `${part} of ${file}`).toEqual(old[part])
     }
     const served = await api.json<Evidence>(`runs/${recorded.run.id}/evidence`)
-    const verdict = execFileSync(process.execPath, [PHAT, 'verify', '-'], { input: JSON.stringify(served), encoding: 'utf8' })
-    expect(verdict).toContain('A quorum signed every report')
+    const { status, stdout } = spawnSync(process.execPath, [PHAT, 'verify', '-'], { input: JSON.stringify(served), encoding: 'utf8' })
+    expect([EXIT.ok, EXIT.notReplayed], stdout).toContain(status)
+    expect(stdout).toContain('A quorum signed every report')
   })
 
   // The runs that these tests add come after the checks above, and fill the time until a schedule is due.

@@ -8,7 +8,7 @@ import { balanceAt, type SubstrateHistory } from '../../scripts/release/interrup
 import { ledgerApprovalOf, signedMessage } from '../../scripts/release/owner-actions'
 import { LOCAL_CHAIN, THROWAWAY } from '../../scripts/release/throwaway'
 import { openAt, POLL } from './pending-work.fixture'
-import { readReleased, recordingsWith } from './releases.fixture'
+import { contentOfEvidence, readReleased, recordingsWith } from './releases.fixture'
 
 interface Interrupted extends Record<'recovered' | 'parked' | 'waitingRetry' | 'form' | 'gated', { id: Hex; runId: Hex }> {
   /** Recordings have the Safe’s jobs from 0.5.0 on. */
@@ -76,7 +76,7 @@ describe.each(recordingsWith('interrupted.json'))('the waiting runs of $name', (
     const effects = await database.query(`select run_id from effect where status = 'pending'`)
     expect(effects.rows.map((row) => row.run_id).sort()).toEqual(Object.values(awaited).sort())
     for (const [file, run] of Object.entries(recorded.evidence))
-      expect(JSON.stringify(await engine.getEvidence(run)), file).toBe(JSON.stringify(readReleased(folder, file)))
+      expect(contentOfEvidence(await engine.getEvidence(run)), file).toEqual(contentOfEvidence(readReleased(folder, file)))
     const messages = await database.query('select node, is_filtered from feed_message where deployment_id = $1', [recorded.gated.id])
     expect(messages.rows).toEqual([{ node: 'feed', is_filtered: true }])
     const waivers = await database.query('select item, risks from checklist_waiver order by created_ms')

@@ -16,7 +16,7 @@ import {
   startUnpackedPostgres,
   unpackInstallation,
 } from '../../scripts/release/formats/stored-formats'
-import { readReleased, recordingsWith } from './releases.fixture'
+import { contentOfEvidence, readReleased, recordingsWith } from './releases.fixture'
 
 const migrationsDir = path.resolve(import.meta.dirname, '../../prisma/migrations')
 
@@ -53,7 +53,7 @@ test.each(recordingsWith('installation.tar.br'))(
 
     expect((await client.query('select from packed_run where run_id = $1', [recorded.run.id])).rowCount).toBe(1)
     expect(await readAll()).toEqual(before)
-    expect((await engine.getEvidence(recorded.run.id)).contentHash).toBe(recorded.contentHash)
+    expect(contentOfEvidence(await engine.getEvidence(recorded.run.id))).toEqual(contentOfEvidence(recorded))
   },
   120_000,
 )

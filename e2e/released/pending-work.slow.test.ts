@@ -5,7 +5,7 @@ import { OLDEST_DUE_MS } from '@/engine/protocol/schedule/due'
 import { approvalOf, signAct, signedMessage } from '../../scripts/release/owner-actions'
 import { LOCAL_CHAIN } from '../../scripts/release/throwaway'
 import { openAt, type PendingWork } from './pending-work.fixture'
-import { readReleased, recordingsWith } from './releases.fixture'
+import { contentOfEvidence, readReleased, recordingsWith } from './releases.fixture'
 
 const HOUR_MS = 3_600_000
 const feedAbi = parseAbi([
@@ -75,7 +75,7 @@ describe.each(recordingsWith('proposal.json'))('the pending work of $name', ({ f
       }
       for (const { id, status, signed } of Object.values(proposals)) expect(await engine.getProposal(id)).toMatchObject({ status, signed })
       for (const [file, run] of Object.entries(expected.evidence))
-        expect(JSON.stringify(await engine.getEvidence(run)), file).toBe(JSON.stringify(readReleased(folder, file)))
+        expect(contentOfEvidence(await engine.getEvidence(run)), file).toEqual(contentOfEvidence(readReleased(folder, file)))
     })
 
     test('orders that waited for a gas budget are carried out once and in order', async () => {

@@ -1,3 +1,4 @@
+import type { Evidence } from '@/engine/core'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { readPreviousRelease, readReleases, recordingsIn } from '../../scripts/release/release-list.mjs'
@@ -23,3 +24,6 @@ export const recordingsWith = (file: string) =>
     .flatMap(({ folder }) => recordingsIn(folder))
     .filter((folder) => existsSync(path.join(folder, file)))
     .map((folder) => ({ name: path.relative(import.meta.dirname, folder), folder }))
+
+/** Returns evidence without its format’s header and its hash, which is all that may differ when a later release exports a run again. */
+export const contentOfEvidence = ({ format: _format, base: _base, features: _features, contentHash: _hash, ...content }: Evidence) => content

@@ -1,5 +1,5 @@
 /** Exit codes of the command line. */
-export const EXIT = { ok: 0, different: 1, usage: 2, refused: 3, proposed: 4, stopped: 130 } as const
+export const EXIT = { ok: 0, different: 1, usage: 2, refused: 3, proposed: 4, notReplayed: 5, stopped: 130 } as const
 
 /** One command with its help text. `run` gets the arguments after the command’s name. */
 export interface Command {

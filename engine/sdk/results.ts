@@ -172,7 +172,12 @@ export interface VerifyResult {
   failure?: { end: string; reason: string }
   /** The releases, Node.js versions and time zone data that the evidence states. No signature covers this. */
   runtimes?: string
-  /** Set if the run matches only under the rules of past releases. Each is written as `VERSION (COMMIT)`. */
+  /**
+   * Set if all signatures are valid, but another release made the run, and today’s bricks compute another result. The run is then neither
+   * confirmed nor refuted, and `ok` is false.
+   */
+  notReplayed?: { bricks: string[]; releases: string[]; message: string }
+  /** Set with `notReplayed`: the releases that can replay the run. */
   releases?: string[]
   /** Set if steps doubted their input, such as a row that may be a total. Each starts with the step’s id. */
   warnings?: string[]

@@ -213,6 +213,7 @@ export const runTexts = {
     verdicts: {
       valid: 'Verified in this browser',
       warned: 'Verified, with warnings',
+      notReplayed: 'Signed, not replayed',
       invalid: 'A check failed',
       unchecked: 'Not verified yet',
       checking: 'Verifying',
@@ -228,8 +229,7 @@ export const runTexts = {
     unreadable: 'The server’s response is not in an evidence format that this page can read.',
     limits: 'What this does not prove',
     warning: 'Warning',
-    pastRules: (releases: readonly string[]) =>
-      `The run follows the rules of release ${releases.join(' and ')}. This version gives another result for the same input.`,
+    onlySigned: 'Only the workers’ own values and the reports are signed. The agreed values and the steps on this page were not checked.',
     took: (ms: number) => `Replayed from its evidence in ${ms}\u00a0ms`,
     more: (count: number) => `${count} more ${count === 1 ? 'check' : 'checks'} passed`,
     nothingToCheck: { attestations: 'No report is signed', reports: 'No report to recompute' },

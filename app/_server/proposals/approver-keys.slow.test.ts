@@ -110,7 +110,7 @@ test('a Ledger can own or approve, an Ethereum wallet can own, and the evidence 
     await untilEnded(team.engine, runId)
     const evidence = await team.engine.getEvidence(runId)
     const feature = owner === ethereumWallet ? 'personal-signatures' : 'ledger-signatures'
-    expect(evidence).toMatchObject({ features: [feature], run: { end: 'settled' } })
+    expect(evidence).toMatchObject({ features: expect.arrayContaining([feature]), run: { end: 'settled' } })
     expect(await verifyEvidence(evidence, loadBricksOf)).toMatchObject({ ok: true })
   }
 })

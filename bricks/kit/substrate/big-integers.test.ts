@@ -1,6 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { describe, expect, test } from 'vitest'
-import { featuresOfSteps } from '../../../engine/protocol/deploy/features'
 import substrateEvent from '../../substrate-event'
 import { decodeEvent } from '../../substrate-event/event-values'
 import substrateRead from '../../substrate-read'
@@ -43,11 +42,11 @@ test('a balance of 100 DOT is one number, while an earlier excerpt keeps its wor
   async function read(entry: Excerpt, amounts = {}) {
     const config = substrateRead.config.parse({ entry, amounts })
     const { value } = await readEntry({ config, inputs: {}, host }, entry, { hash: '0x' })
-    return [value, checkEntrySettings(config).map(({ code }) => code), featuresOfSteps([{ config }]).map(({ name }) => name)]
+    return [value, checkEntrySettings(config).map(({ code }) => code)]
   }
-  expect(await read(stored, { value: { decimals: 18, unit: 'DOT' } })).toEqual(['100', [], ['big-integers']])
-  expect(await read(stored)).toEqual(['100000000000000000000', ['balance_unscaled'], ['big-integers']])
-  expect(await read(served)).toEqual([['7766279631452241920', '5', '0', '0'], ['integer_as_words'], []])
+  expect(await read(stored, { value: { decimals: 18, unit: 'DOT' } })).toEqual(['100', []])
+  expect(await read(stored)).toEqual(['100000000000000000000', ['balance_unscaled']])
+  expect(await read(served)).toEqual([['7766279631452241920', '5', '0', '0'], ['integer_as_words']])
 })
 
 test('a release that does not join the words refuses the entry, as this one does if the size changes', () => {

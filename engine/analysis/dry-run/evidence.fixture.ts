@@ -2,7 +2,7 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import { Keyring } from '@polkadot/keyring'
 import { cryptoWaitReady } from '@polkadot/util-crypto'
 import { bricks } from '../../../bricks'
-import { type HttpReply, type HttpRequest, type PastRelease, readSighting, withRulesOf } from '../../../bricks/kit'
+import { type HttpReply, type HttpRequest, readSighting } from '../../../bricks/kit'
 import { firstChain } from '../../host/start/settings'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
@@ -16,6 +16,7 @@ import { termsNonceOf } from '../../protocol/deploy/terms'
 import { actBytes } from '../../protocol/deploy/verify-act'
 import type { ObservationBody } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
+import { LAST_UNMARKED_RELEASE, withReleaseMark } from '../../protocol/observe/release-mark'
 import { addressOfKey, signDigest } from '../../protocol/observe/signature'
 import { exchangesHash, type Hex, hashOf, runIdOf, signObservation } from '../../protocol/observe/witness'
 import { type Evidence, sealEvidence } from '../../protocol/record/evidence'
@@ -27,15 +28,13 @@ import { rosterOf } from '../../simulator/roster'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
-import { catalogueOf } from '../../workflow/compile/resolve'
+import { type Catalogue, catalogueOf } from '../../workflow/compile/resolve'
 import { type Graph, graphSchema } from '../../workflow/graph/graph'
 import { triggerInput } from './dry-defaults'
 
 const DUE_MS = 1_795_357_920_000
 const EPOCH = epochOf(DUE_MS)
 const catalogue = catalogueOf(bricks)
-const catalogueIn = (release: PastRelease | undefined) =>
-  release ? new Map([...catalogue].map(([key, brick]) => [key, withRulesOf(release, brick)])) : catalogue
 
 /** A price every minute. */
 export const feed: Graph = graphSchema.parse({
@@ -68,9 +67,8 @@ export interface Misbehaviour {
 /** What a run is made of; `answer` gives the body of a reply to one member, `index`, which has asked `asked` times before. */
 export interface EvidenceOptions {
   price?: string
-  allowLossyCalls?: boolean
   graph?: Graph
-  /** Terms with `chains` give a second-generation run, in format 3. */
+  /** Terms with `chains` give a second-generation run. */
   terms?: Partial<DeploymentTerms>
   /** The names of seven operators who run it instead of simulated workers. */
   operators?: readonly string[]
@@ -78,8 +76,10 @@ export interface EvidenceOptions {
   upgradeOf?: Hex[]
   /** Takes the request from this contract instead of the one that the terms give. */
   watches?: Hex
-  /** The release that each member runs, by its index. The first also computes the reports. The others run this version. */
-  releases?: readonly PastRelease[]
+  /** The release that each member names, by its index. The others name this one. */
+  releases?: readonly string[]
+  /** The bricks of the members in `releases`. If all members are, they also compute the reports. */
+  otherBricks?: Catalogue
   answer?(by: { index: number; asked: number }): string | Promise<string>
 }
 
@@ -97,13 +97,13 @@ export async function makeEvidence(
   misbehaviour: Misbehaviour = { body: {}, members: 0 },
   {
     price = '3482.2',
-    allowLossyCalls = false,
     graph = feed,
     terms = {},
     operators: names,
     upgradeOf,
     watches,
     releases = [],
+    otherBricks = catalogue,
     answer = ({ index }) => `{"price":${price}${index}}`,
   }: EvidenceOptions = {},
 ): Promise<Evidence> {
@@ -164,9 +164,9 @@ export async function makeEvidence(
         receivedAtMs: DUE_MS,
       }),
     }
-    const { body, exchanges } = await observe({
+    const observed = await observe({
       bundle,
-      catalogue: catalogueIn(releases[index]),
+      catalogue: releases[index] ? otherBricks : catalogue,
       run,
       worker: card.address,
       trigger: input,
@@ -175,12 +175,12 @@ export async function makeEvidence(
       nowMs: DUE_MS + index,
       http,
     })
+    const isMisbehaving = index < (misbehaviour.members ?? 1)
+    const exchangesShown = isMisbehaving && misbehaviour.dropsExchanges ? [] : observed.exchanges
+    const unmarked = { body: { ...observed.body, exchangesHash: exchangesHash(exchangesShown) }, exchanges: exchangesShown }
+    const { body, exchanges } = releases[index] === LAST_UNMARKED_RELEASE ? unmarked : withReleaseMark(unmarked, releases[index])
     if (profile) body.values = distortAll(body.values, shiftOf(profile)) as typeof body.values
-    if (index < (misbehaviour.members ?? 1)) Object.assign(body, misbehaviour.body)
-    if (index < (misbehaviour.members ?? 1) && misbehaviour.dropsExchanges) {
-      exchanges.length = 0
-      body.exchangesHash = exchangesHash(exchanges)
-    }
+    if (isMisbehaving) Object.assign(body, misbehaviour.body)
     observations.push({ observation: await signObservation(body, (digest) => signDigest(digest, key)), exchanges })
   }
   const settings = firstChain('http://127.0.0.1:8545', {
@@ -197,7 +197,7 @@ export async function makeEvidence(
   const tail = agreement
     ? await evaluateTail({
         bundle,
-        catalogue: catalogueIn(releases[0]),
+        catalogue: releases.length === members.length ? otherBricks : catalogue,
         deployment,
         run,
         validityMs: 600_000,
@@ -205,7 +205,6 @@ export async function makeEvidence(
         agreement,
         trigger: input,
         state: { version: 0, values: {} },
-        allowLossyCalls,
         termsNonce: termsNonceOf(act),
       })
     : null

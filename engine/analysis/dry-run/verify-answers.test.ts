@@ -60,7 +60,7 @@ it('refuses a request to another router, although a quorum signed its answer', a
 it('refuses terms with a second target for the answer', async () => {
   const target = { chain, contract: 'randomness' }
   const evidence = await make(vrf, 'randomness', { terms: { chains, targets: { answer: [target, target] } } })
-  expect(await failureOf(evidence)).toMatch(/^trigger: The signed list of targets for brick answer/)
+  expect(await failureOf(evidence)).toMatch(/^targets: The signed list of targets for brick answer/)
 })
 
 it('replays an error answer for a source that failed at every member', async () => {

@@ -6,7 +6,7 @@ import { signerOf } from '../../adapters/vault/keys'
 import { hashOf } from '../../protocol/observe/witness'
 import { publicKeyOf, pureAddress } from '../../protocol/polkadot/accounts'
 import { feedAttributeKey, receiverOf } from '../../protocol/polkadot/feed-value'
-import { type Evidence, evidenceSchema, sealEvidence, substrateEvidenceSchema } from '../../protocol/record/evidence'
+import { type Evidence, evidenceSchema, sealEvidence } from '../../protocol/record/evidence'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { makeEvidence } from './evidence.fixture'
@@ -27,7 +27,7 @@ function mixed() {
   const created = { founderKeys: operators.map(keyOf), height: 5, index: 2 }
   const address = pureAddress(created, evm.deployment.id)
   const target = { chain: CHAIN, anchor: address, receiver: receiverOf(3, KEY), setVersion: 0, feed: true }
-  const evidence = substrateEvidenceSchema.parse({ ...evm, format: 'phat.evidence/4', accounts: {} })
+  const evidence = evidenceSchema.parse({ ...evm, format: 'phat.evidence/4', accounts: {} })
   const account = { ...created, address, collection: 3 }
   const terms = termsIn(evidence)
   const signed: (typeof terms.targets)[string][number] = { chain: CHAIN, contract: 'feed' }
@@ -77,9 +77,9 @@ test('a run without an account verifies, unless it claims a delivery', async () 
   await expect(check(evidence)).rejects.toThrow('it has no account there')
 })
 
-test('format 3 admits no Substrate target, and format 4 no run without one', async () => {
+test('a file has accounts exactly if its terms have a Substrate target', async () => {
   const { accounts: _, ...rest } = mixed().evidence
-  expect(evidenceSchema.safeParse({ ...rest, format: 'phat.evidence/3' }).success).toBe(false)
-  const relabelled = sealEvidence(substrateEvidenceSchema.parse({ ...evm, format: 'phat.evidence/4', accounts: {} }))
+  expect((await verifyEvidence(sealEvidence(rest), catalogue)).checks.at(-1)).toMatchObject({ id: 'owner', ok: false })
+  const relabelled = sealEvidence(evidenceSchema.parse({ ...evm, format: 'phat.evidence/4', accounts: {} }))
   expect((await verifyEvidence(relabelled, catalogue)).checks.at(-1)).toMatchObject({ id: 'owner', ok: false })
 })

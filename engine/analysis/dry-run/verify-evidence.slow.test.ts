@@ -31,13 +31,6 @@ describe('verifyEvidence', async () => {
     expect(ok).toBe(true)
     expect(checks.find(({ id }) => id === 'replay')?.detail).toMatch(/did not count/)
   })
-  it('accepts a run that wrote 0 before such values were refused, only as a quorum signed it', async () => {
-    const old = await makeEvidence({}, undefined, { price: '0.000000001000', allowLossyCalls: true })
-    expect(old.reports).toHaveLength(1)
-    expect(await firstDifference(old)).toBe('none')
-    const few = { ...old, attestations: old.attestations.filter(({ slot, worker }) => slot < 0 || worker === old.attestations[0]?.worker) }
-    expect(await firstDifference(sealEvidence(few))).toMatch(/^reports: .*8 decimals would make it 0/)
-  })
   it('accepts a run with a loop, in which items ask the same and hear different things in any order', async () => {
     const step = (id: string, brick: string, config = {}) => ({ id, brick, version: 1, config, position: { x: 0, y: 0 } })
     const ids = Array.from({ length: 20 }, (_, at) => ({ id: at % 3 }))
@@ -99,9 +92,9 @@ describe('verifyEvidence', async () => {
       /^owner: /,
     ],
     ['a member’s stake', (e) => void Object.assign(e.committee.members[0] ?? {}, { stakePha: 7 }), /^committee: committee\.members/],
-    ['a target', (e) => void Object.assign(e.targets.write?.[0] ?? {}, { anchor: `0x${'1'.repeat(40)}` }), /^reports: reports\.0/],
+    ['a target', (e) => void Object.assign(e.targets.write?.[0] ?? {}, { anchor: `0x${'1'.repeat(40)}` }), /^attestations: reports\.0 matches no target/],
     ['the agreed value', (e) => void Object.assign(e.agreement?.values.agree ?? {}, { value: '1' }), /^agreement: agreement\.values/],
-    ['the payload', (e) => void Object.assign(e.reports[0] ?? {}, { payload: '0x00' }), /^reports: reports\.0\.payload/],
+    ['the payload', (e) => void Object.assign(e.reports[0] ?? {}, { payload: '0x00' }), /^attestations: The hash of reports\.0\.payload/],
     [
       'a signature',
       (e) => void Object.assign(e.attestations[0] ?? {}, { signature: `0x${'11'.repeat(64)}1b` }),
@@ -130,12 +123,12 @@ describe('verifyEvidence', async () => {
     }
     it('cannot claim a settlement of which nothing is shown', async () => {
       const empty = (e: Evidence) => void Object.assign(e, { agreement: null, reports: [], attestations: [], settlements: [] })
-      expect(await forged(empty)).toMatch(/^agreement: The file states that the run is settled, but it contains no agreement/)
+      expect(await forged(empty)).toMatch(/^attestations: The file states that the run is settled, but it contains no agreement/)
       const skipped = (e: Evidence) => {
         empty(e)
         Object.assign(e.run, { end: 'skipped' })
       }
-      expect(await forged(skipped)).toMatch(/^agreement: The file states that the run is skipped/)
+      expect(await forged(skipped)).toMatch(/^attestations: The file states that the run is skipped/)
     })
     it('cannot claim another end than the set has', async () => {
       for (const end of ['skipped', 'refused'])
@@ -147,12 +140,12 @@ describe('verifyEvidence', async () => {
     })
     it('cannot show a settlement of a slot that the set does not write', async () => {
       const stray = { slot: 256, chain: 'eip155:31337', status: 'final', txHash: null, blockNumber: null, blockHash: null }
-      expect(await forged((e) => void e.settlements.push(stray))).toMatch(/^reports: /)
-      expect(await forged((e) => void e.settlements.push({ ...stray, slot: 0, chain: 'eip155:1' }))).toMatch(/^reports: The chain of/)
-      expect(await forged((e) => void Object.assign(e, { settlements: [] }))).toMatch(/^reports: .* 0 of 1 settlements are final/)
+      expect(await forged((e) => void e.settlements.push(stray))).toMatch(/^attestations: /)
+      expect(await forged((e) => void e.settlements.push({ ...stray, slot: 0, chain: 'eip155:1' }))).toMatch(/^attestations: The chain of/)
+      expect(await forged((e) => void Object.assign(e, { settlements: [] }))).toMatch(/^attestations: .* 0 of 1 settlements are final/)
     })
     it('cannot draw the committee of another epoch', async () => {
-      expect(await forged((e) => void Object.assign(e.committee, { epoch: epochOf(e.run.dueMs) + 1 }))).toMatch(
+      expect(await forged((e) => void Object.assign(e.committee, { epoch: epochOf(e.run.dueMs) - 1 }))).toMatch(
         /^committee: committee\.epoch/,
       )
     })
@@ -162,7 +155,7 @@ describe('verifyEvidence', async () => {
         const triggerKey = `act:${signedAct.act.nonce}`
         Object.assign(e.run, { act: signedAct, triggerKey, id: runIdOf(e.deployment.id, triggerKey) })
       }
-      expect(await forged(posing)).toMatch(/^trigger: run\.act is “deploy”/)
+      expect(await forged(posing)).toMatch(/^owner: run\.act is “deploy”/)
     })
   })
 

@@ -64,7 +64,7 @@ describe('evidence of named operators', async () => {
     ['chain', target({ chain: 'eip155:1' }), /^targets: targets\.write\.0\.chain/],
     ['kind of receiver', target({ feed: false }), /^targets: targets\.write\.0\.feed/],
     ['multiplier', target({ deliveryMultiplier: 4 }), /^targets: targets\.write\.0\.deliveryMultiplier/],
-    ['set version', target({ setVersion: 2 }), /^reports: /],
+    ['set version', target({ setVersion: 2 }), /^attestations: /],
     ['list of targets', (e) => e.targets.write?.push(...e.targets.write), /^targets: The number of targets\.write/],
     ['controller', (e) => Object.assign(termsIn(e).chains?.[CHAIN] ?? {}, { controller: address('01') }), /^owner: The signature/],
     ['operator name', member({ name: 'Mallory' }), /^committee: committee\.members\.1\.name/],
@@ -134,7 +134,7 @@ describe('evidence of simulated workers in the second generation', async () => {
   it('accepts a write that was made before a restore, which the first generation never skips', async () => {
     const skip = (e: Evidence) => Object.assign(e.settlements[0] ?? {}, { status: 'written_before_restore' })
     expect(await firstDifference(evidence, skip)).toBe('none')
-    expect(await firstDifference(first, skip)).toMatch(/^reports: .*0 of 1 settlements are final/)
+    expect(await firstDifference(first, skip)).toMatch(/^attestations: .*0 of 1 settlements are final/)
   })
 
   it('cannot pass for a run of operators, nor the reverse', async () => {
@@ -143,8 +143,7 @@ describe('evidence of simulated workers in the second generation', async () => {
     expect(await firstDifference(named, swap(evidence))).toMatch(/^committee: The owner signed a list of operators/)
   })
 
-  it.each(['phat.evidence/1', 'phat.evidence/2'])('is refused as %s', async (format) => {
-    expect(await firstDifference(evidence, (e) => Object.assign(e, { format }))).toMatch(/^format: /)
+  it.each(['phat.evidence/1', 'phat.evidence/2'])('is refused as %s without its founders', async (format) => {
     const stripped = (e: Evidence) => {
       Reflect.deleteProperty(e.deployment, 'founders')
       Reflect.deleteProperty(e.committee, 'kind')

@@ -1,9 +1,12 @@
 import { Fault } from '../../../bricks/kit/fault'
+import { isRecord } from '../../../bricks/kit/json/is-record'
+import { OWN_RELEASE, releaseOf } from '../../protocol/observe/release-mark'
 import { equivocationIn } from '../../protocol/offences/equivocation'
 import { type OffenceFile, offenceHash, offenceSchema } from '../../protocol/offences/offence-file'
 import type { Strike } from '../../protocol/offences/strike'
 import { labelIn, operatorsIn } from '../../protocol/record/evidence-members'
 import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-parts'
+import { NOT_REPLAYED_TITLE, type NotReplayed } from '../dry-run/verify/not-replayed'
 import type { Replay } from '../dry-run/verify/replay'
 import { type BricksOf, replayEvidence } from '../dry-run/verify-evidence'
 import { disprovedIn, followsFromRecording, outlierOffenceIn } from './judge-evidence'
@@ -26,6 +29,8 @@ export interface OffenceVerdict {
    * Whether the offence would survive an appeal. A value that follows from the worker’s own recording is not a lie, however far off it is.
    */
   upheld: boolean
+  /** Set if the evidence is validly signed, but only another release can judge it. */
+  notReplayed?: NotReplayed
   /** Set if the file has a part that this version lacks. */
   needsUpgrade?: true
 }
@@ -52,8 +57,8 @@ export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<O
     !!file,
     file?.format ?? (unknown ? `${unknown.message} ${unknown.remedy}` : `${issue?.path.join('.') || 'The file'}: ${issue?.message}`),
   )
-  if (!file) return failedVerdict(part !== undefined)
-  const hash = offenceHash(file)
+  if (!file || !isRecord(input)) return failedVerdict(part !== undefined)
+  const hash = offenceHash(input)
   const isUnmodified = hash === file.contentHash
   addCheck(
     'offence-file',
@@ -80,11 +85,19 @@ export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<O
       return failedVerdict()
     }
   }
-  const { replay, checks: replayed, needsUpgrade } = await replayEvidence(file.evidence, bricks)
+  const { replay, checks: replayed, needsUpgrade, notReplayed } = await replayEvidence(input.evidence, bricks)
   checks.push(...replayed)
+  if (notReplayed) return { ...failedVerdict(), notReplayed }
   if (!replay) return failedVerdict(needsUpgrade)
   const { strike, upheld } = strikeIn(replay, file)
   const label = labelIn(file.evidence, file.worker)
+  const accused = file.evidence.observations.find(({ observation }) => observation.body.worker === file.worker)
+  const release = accused ? releaseOf(accused) : OWN_RELEASE
+  if (!strike && release !== OWN_RELEASE && !followsFromRecording(replay, file.worker)) {
+    const message = `${label} ran another release, so release ${OWN_RELEASE} cannot disprove its value. To judge it, use release ${release}.`
+    addCheck('offence', NOT_REPLAYED_TITLE, false, message)
+    return { ...failedVerdict(), notReplayed: { bricks: [], releases: [release], message } }
+  }
   addCheck('offence', title, !!strike, strike ? describeStrike(strike, label) : `The run’s evidence shows no such offence by ${label}.`)
   if (!strike) return failedVerdict()
   if (!upheld && !followsFromRecording(replay, file.worker)) {

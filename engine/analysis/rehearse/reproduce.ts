@@ -1,8 +1,7 @@
 import { canonicalJson, type Host } from '../../../bricks/kit'
 import { type AgreeResult, agreeOn } from '../../protocol/agree/agree-on'
 import type { Agreement } from '../../protocol/agree/agreement'
-import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import type { TailResult } from '../../protocol/attest/evaluate-tail'
+import { evaluateTail, type TailResult } from '../../protocol/attest/evaluate-tail'
 import { operatorsOf, quorumOfTerms } from '../../protocol/deploy/terms'
 import type { Observation, ObservationBody } from '../../protocol/observe/observation'
 import { type Observed, observe } from '../../protocol/observe/observe'
@@ -79,11 +78,12 @@ export async function reproduce(run: RecordedRun, catalogue: Catalogue): Promise
   const { deployment, targets, state, termsNonce, notAfterMs, terms } = run
   const input = { bundle, catalogue, deployment, run: run.id, targets, agreement, trigger: run.input, state, termsNonce, notAfterMs }
   const evaluate = (dueRows?: typeof recorded.dueRows) =>
-    evaluateSigned(
-      { ...input, agreement: { ...agreement, ...(dueRows && { dueRows }) }, releases: run.releases, validityMs: terms.validityMs },
-      () => run.attestations,
-      quorumOfTerms(terms).q,
-    )
+    evaluateTail({
+      ...input,
+      agreement: { ...agreement, ...(dueRows && { dueRows }) },
+      releases: run.releases,
+      validityMs: terms.validityMs,
+    })
   const signed = await evaluate(recorded.dueRows)
   // The rows that another version would have found due are unknown, so versions are compared by their whole lists.
   const tail = recorded.dueRows ? await evaluate() : signed

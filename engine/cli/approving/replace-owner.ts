@@ -93,12 +93,12 @@ function printConsequences(act: OwnerAct, content: BundleContent): void {
 
 /** Writes the proposal of a replacement from a run’s evidence. Returns the approvals that it needs, and the run’s version and time. */
 async function draftFile(id: string, signer: Signer, { from, out, keep }: { from: string; out: string; keep: string[] }) {
-  const { replay, checks } = await replayEvidence(await readPlain(from), loadBricksOf)
+  const { signed: verified, checks } = await replayEvidence(await readPlain(from), loadBricksOf)
   const remedy = 'Use the evidence of the deployment’s newest run that “phat verify” accepts.'
-  if (!replay) throw new Fault('act_unfit', oneLine(`${from} is not valid evidence. ${checks.at(-1)?.detail}`), { remedy })
-  const { deployment, bundle, run } = replay.evidence
+  if (!verified) throw new Fault('act_unfit', oneLine(`${from} is not valid evidence. ${checks.at(-1)?.detail}`), { remedy })
+  const { deployment, bundle, run } = verified.evidence
   if (deployment.id !== id) throw new Fault('act_unfit', `${from} is the evidence of another deployment, ${deployment.id}.`, { remedy })
-  const ran = { signedAct: deployment.signedAct, keyChanges: ('keyChanges' in deployment && deployment.keyChanges) || [] }
+  const ran = { signedAct: deployment.signedAct, keyChanges: deployment.keyChanges ?? [] }
   const others = (await Promise.all(keep.map((file) => readActsOf(id, file)))).flat()
   const { instance, ...base } = await findOfflineBase(ran, others)
   const { signedAct, keyChanges = [] } = base

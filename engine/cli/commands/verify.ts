@@ -9,12 +9,14 @@ import { type OffenceVerdict, verifyOffence } from '../../analysis/offences/veri
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { loadQuoteVerifier } from '../../host/start/load-verifier'
 import { isOffence } from '../../protocol/offences/offence-file'
+import { isSignedByQuorum } from '../../protocol/record/evidence-members'
 import { splitRuntimes } from '../../protocol/record/runtimes'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { findBareQuote, findQuote, type QuoteFile } from '../enclave/find-quote'
 import type { QuoteOptions } from '../enclave/verify-lone-quote'
-import { actionLines, demoDataLines, describeActions, unverifiedLines } from '../outcome/describe-actions'
+import { checkLine } from '../outcome/check-line'
+import { actionLines, demoDataLines, describeActions, describeWrite, unverifiedLines } from '../outcome/describe-actions'
 import { parsePlain, readBytes } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
 import { type BundleSummary, bundleLines, isBundle, verifyBundle } from '../verify-bundle'
@@ -38,11 +40,11 @@ export const command: Command = {
 phat verify ipfs://CID[/PATH] | ar://ID [--gateway URL]… [--timeout SECONDS] [--json]
 phat verify --quote QUOTE [--collateral FILE|URL] [--time DATE] [--json]
 
-Replays a run from its evidence file, without a server or network. It prints what the committee agreed to write or send, and then each check.
+Checks the signatures in a run’s evidence file and replays the run, without a server or network. It prints what the committee agreed to write or send, and then each check.
 The file can also be the proof of a worker’s offence. The command then prints whether the proof would be upheld.
 If the file is a bundle, which is a compiled workflow, the command prints its id and permissions.
 For a run on the nodes of named operators, it lists who signed and who is missing. If the owner requires enclaves, it checks that a quorum of the signers has quotes that meet the policy, and names the nodes that do not.
-If the run followed the rules of a past release, the output names that release. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
+If another release made the run and today’s bricks compute another result, it is “signed, not replayed”: the command prints only what was signed, and names the brick and the release that can replay it. If the file comes from a newer release that this one cannot read, the command asks you to upgrade.
 It does not prove that a report was delivered, and contacts a chain only with --rpc.
 For a Substrate target, it checks that the deployment’s account derives from the keys that founded it. It also checks the feed’s key or the call against the bundle and the signed terms.
 A bundle has no signature, so compare its id with that of a deployment or a run.
@@ -54,7 +56,7 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
---json     Print {ok, checks}, and failure, bundle, source, releases, runtimes, warnings, chainWarnings or needsUpgrade where they apply.
+--json     Print {ok, checks}, and failure, bundle, source, notReplayed, releases, runtimes, warnings, chainWarnings or needsUpgrade where they apply.
 
 QUOTE is an Intel TDX or SGX quote: in binary, as hex, or as JSON with quote and optionally eventLog and collateral. It can also be the API’s description of an operator.
 The command prints Intel’s rating, the measurements, and a policy for “phat deploy --enclave” to start from. This is experimental.
@@ -66,55 +68,69 @@ With --json, it prints {ok, checks, quote, policy, notes}. With --quote, it exit
 
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
-3: the file is missing or larger than 512 MiB, an RPC node failed, or no gateway served the address’s content (at most 32 MiB).`,
+3: the file is missing or larger than 512 MiB, an RPC node failed, or no gateway served the address’s content (at most 32 MiB).
+5: signed, not replayed. This is no pass, and shows no offence.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
     const verdict = await verifyBytes(input, bytes)
-    if (values.rpc && ('quoteFile' in verdict || (verdict.ok && !verdict.replay)))
+    if (values.rpc && ('quoteFile' in verdict || ((verdict.ok || verdict.notReplayed) && !verdict.signed)))
       throw new UsageError('--rpc applies only to a run’s evidence.')
     if ('quoteFile' in verdict) return printQuote(verdict.quoteFile, values)
     if (values.quote) throw new UsageError(`${input} is not a quote. To verify evidence, a proof or a bundle, leave out --quote.`)
     if ((values.collateral ?? values.time) !== undefined) throw new UsageError('--collateral and --time apply only to a quote.')
-    const { ok, checks, signers, chainWarnings } = await compareWithChains(verdict, values.rpc)
-    const { failure, bundle, releases, runtimes, warnings, needsUpgrade, outcome = [] } = verdict
+    const { isMatch, checks, signers, chainWarnings } = await compareWithChains(verdict, values.rpc)
+    const { failure, bundle, runtimes, warnings, needsUpgrade, outcome = [] } = verdict
+    const ok = verdict.ok && isMatch
+    const notReplayed = isMatch ? verdict.notReplayed : undefined
+    const releases = notReplayed?.releases
+    const undecided = needsUpgrade || verdict.notReplayed ? verdict.checks.at(-1) : undefined
     if (values.json)
       console.log(
-        JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, runtimes, warnings, chainWarnings, needsUpgrade }),
+        JSON.stringify({
+          ok,
+          checks,
+          signers,
+          failure,
+          bundle,
+          source,
+          notReplayed,
+          releases,
+          runtimes,
+          warnings,
+          chainWarnings,
+          needsUpgrade,
+        }),
       )
     else {
       const lines = [
         ...outcome,
         ...(source ? sourceLines(source) : []),
-        ...checks.map((check) => `${check.ok ? 'ok  ' : needsUpgrade ? 'STOP' : 'DIFF'}  ${check.title}: ${check.detail}`),
+        ...checks.map((check) => checkLine(check, check === undecided)),
         ...(chainWarnings ?? []).map((warning) => `warn  ${warning}`),
         ...(bundle ? bundleLines(bundle) : []),
         ...(signers ? signerLines(signers) : []),
-        ...(releases
-          ? [
-              `note  The run needs the rules of release ${releases.join(' and ')}. This version gives its bricks other results on these inputs.`,
-            ]
-          : []),
         ...(warnings ?? []).map((warning) => `note  Warning of ${warning}`),
         ...(runtimes ? [`note  The file states these runtimes: ${runtimes}`] : []),
         ...(failure ? [`note  The file states that the run ended as ${failure.end.replace('_', ' ')}: ${failure.reason}`] : []),
       ]
       for (const line of lines) console.log(oneLine(line))
     }
+    if (notReplayed) return EXIT.notReplayed
     return ok ? EXIT.ok : EXIT.different
   },
 }
 
 /** Adds the checks of `--rpc` to the verdict on valid evidence. */
-async function compareWithChains({ ok, checks, signers, replay }: Verdict, urls: readonly string[] | undefined) {
-  if (!urls || !replay) return { ok, checks, signers, chainWarnings: undefined }
+async function compareWithChains({ checks, signers, signed }: Verdict, urls: readonly string[] | undefined) {
+  if (!urls || !signed) return { isMatch: true, checks, signers, chainWarnings: undefined }
   const { checkOnChains } = await import('./inspect/check-evidence')
-  const found = await checkOnChains(replay, urls)
+  const found = await checkOnChains(signed, urls)
   const isMatch = found.checks.every((check) => check.ok)
   const removed = isMatch && found.unchecked.length === 0 ? SIGNER_SET_LIMITS : []
   return {
-    ok: isMatch,
+    isMatch,
     checks: [...checks, ...found.checks],
     signers: signers && { ...signers, limits: signers.limits.filter((limit) => !removed.includes(limit)) },
     chainWarnings: [...found.warnings, ...found.unchecked.map((chain) => `${chain} was not checked. Add --rpc with one of its nodes.`)],
@@ -173,7 +189,7 @@ type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> &
     runtimes?: string | undefined
     /** What the verified run writes or sends. */
     outcome?: string[]
-    replay?: Replay
+    signed?: Replay
   }
 
 /** The error body of `runs/{id}/evidence`, which a download may have saved instead of the evidence. */
@@ -202,16 +218,26 @@ async function verifyBytes(name: string, bytes: Uint8Array): Promise<Verdict | {
   if (isBundle(evidence)) return verifyBundle(bytes)
   if (isOffence(evidence)) return verifyOffence(evidence, loadBricksOf)
   const { replay, ...verification } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
+  if (verification.signed && !replay) return { ...verification, outcome: signedLines(verification.signed) }
   const end = replay?.evidence.run.end
   const { reason, runtimes } = splitRuntimes(replay?.evidence.run.reason)
-  const verdict = { ...verification, runtimes, ...(replay && { replay, outcome: outcomeLines(replay) }) }
+  const verdict = { ...verification, runtimes, ...(replay && { outcome: outcomeLines(replay) }) }
   return end === 'failed' || end === 'partly_settled' ? { ...verdict, failure: { end, reason } } : verdict
+}
+
+/** Lists the reports that a quorum signed. No brick decodes them, because today’s may read them differently. */
+function signedLines({ evidence, bundle }: Replay): string[] {
+  const reports = evidence.reports.filter(({ slot }) => isSignedByQuorum(evidence, slot))
+  const actions = reports.flatMap((one) =>
+    actionLines('The committee signed a report to', describeWrite({ ...one, receiver: one.report.receiver }, bundle.content, new Map())),
+  )
+  return [...(actions.length > 0 ? actions : ['The file has no report that a quorum signed.']), '']
 }
 
 /** The evidence proves what was agreed, and not that it was delivered. */
 function outcomeLines({ tail, evidence, catalogue }: Replay): string[] {
   // The replay of a retry has a bundle without steps, but its call is described by the step that first made it.
-  const bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
+  const bundle = loadBundle(evidence.bundle.text, catalogue, evidence.bundle.id)
   const actions = tail ? describeActions(tail, bundle, catalogue).flatMap((action) => actionLines('The committee agreed to', action)) : []
   const nothing = `The run had nothing to write or send.${tail ? ` ${tail.reason}` : ''}`
   return [

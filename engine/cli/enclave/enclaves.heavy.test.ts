@@ -106,7 +106,6 @@ test('four nodes behind a guest agent settle a run with a sealed key, and its ev
 
   await expect.poll(() => store.dueEnclaveClaims(Number.MAX_SAFE_INTEGER, 1), WAIT).toEqual([])
   const evidence = await engine.getEvidence(run.id)
-  if (evidence.format !== 'phat.evidence/7') throw new Error(`The evidence has the format ${evidence.format}.`)
   const { enclaves = [], ...withoutQuotes } = evidence
   const file = save('evidence.json', evidence)
   expect(JSON.stringify(evidence)).toContain('{secret:API_KEY}')

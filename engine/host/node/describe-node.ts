@@ -36,7 +36,7 @@ export function describeNode(catalogue: Catalogue, chains: string[], offer?: Off
     bricks,
     chains,
     families,
-    features: [...PROTOCOL_FEATURES, ...FEATURES.map(({ name }) => name)],
+    features: [...PROTOCOL_FEATURES, ...FEATURES],
   }
   if (!offer) return { ...basics, secrets: [], owners: [] }
   const { owners, refusedCalls, refusedHosts, requestsPerDay, totalRequestsPerDay } = offer.policy

@@ -124,7 +124,7 @@ async function settle(id: Hex, tokens: bigint, operators: readonly TestNode[]) {
   expect(input).not.toContain(new URL(substrate.url).host)
   const { status, stdout } = spawnSync(process.execPath, [PHAT, 'verify', '-'], { input, encoding: 'utf8' })
   expect(status, stdout).toBe(0)
-  expect(stdout).toContain('phat.evidence/4')
+  expect(stdout).toContain('phat.evidence/8')
   return { target: onSubstrate, committee }
 }
 

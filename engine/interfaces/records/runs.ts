@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { RecipientProgress, Value } from '../../../bricks/kit'
 import type { Agreement } from '../../protocol/agree/agreement'
 import type { Attestation, ResolvedTarget } from '../../protocol/attest/attestation'
+import type { toStoredOutcome } from '../../protocol/attest/stored-outcome'
 import type { Committee } from '../../protocol/committee/committee'
 import type { PendingWrite } from '../../protocol/delivery/pending-writes'
 import type { SignedAct, SignedRelease } from '../../protocol/deploy/act'
@@ -244,7 +245,8 @@ export interface RunChange {
    */
   seenWakeMs?: number | null
   observations?: (ObservationRecord & { worker: Hex })[]
-  agreement?: Agreement
+  /** It is stored with the outcome that follows from it, before any member is asked to sign that. */
+  agreement?: Agreement & { outcome?: ReturnType<typeof toStoredOutcome> }
   attestations?: Attestation[]
   states?: { step: string; version: number; value: Value }[]
   settlement?: SettlementChange

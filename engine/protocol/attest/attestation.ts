@@ -32,6 +32,8 @@ export interface SlotReport {
    * that of a feed which is not due.
    */
   feeds?: Pick<SlotReport, 'slot' | 'node' | 'targetIndex' | 'receiver' | 'payload'>[]
+  /** Set if only the digest of a signed report is known. Its payload is then empty, and it can neither be sent nor signed again. */
+  isLost?: true
 }
 
 /** Where a settle brick writes, resolved: the receiver is the feed’s own address for a feed. */

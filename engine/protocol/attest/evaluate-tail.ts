@@ -52,8 +52,6 @@ export interface TailInput {
   tick?: () => number
   /** Set only in a dry run. */
   staging?: Staging
-  /** Also encodes the calls that would fail with `value_lost`: see {@link evaluateSigned}. */
-  allowLossyCalls?: boolean
 }
 
 /** The tail’s outcome, with its traces for display. */
@@ -160,7 +158,7 @@ function callsOf(
   if (!call) return { calls: [] }
   const { refused, failure, nothingDue, list } = call
   if (nothingDue) return { calls: [], nothingDue, list }
-  if (refused && !input.allowLossyCalls) throw refused
+  if (refused) throw refused
   const due = agreement.dueRows && (ownEntryOf(agreement.dueRows, step.id) ?? [])
   const { parts, warning } = list ? splitList(list, due) : { parts: [call], warning: undefined }
   if (parts.length === 0) return { calls: [], nothingDue: 'This run pays no item of the list.', list }

@@ -10,7 +10,8 @@ import { sampleAct } from '../deploy/sample-act.fixture'
 import { knownInputs, withOverrides } from '../evaluate/staging'
 import { stateHash as hashState } from '../observe/witness'
 import { encodeFeedWrite } from '../settle/encode'
-import { evaluateSigned } from './evaluate-signed'
+import { recoverSignedOutcome, withSignedOutcome } from './signed-outcome'
+import { storedOutcomeSchema, toStoredOutcome } from './stored-outcome'
 import { effectsHash, evaluateTail, outcomeDigestOf } from './evaluate-tail'
 import { digestOfReport, withDecimalStrings } from './families'
 import { bundleOfRun } from './retry'
@@ -207,20 +208,48 @@ describe('an outcome', () => {
   })
 })
 
-describe('a call that loses its value', () => {
-  test.each([
-    ['a quorum signed it', ['a', 'b', 'c'], 2, 4],
-    ['fewer than a quorum signed it', ['a', 'b'], 2, 2],
-    ['one worker signed it several times', ['a', 'a', 'b'], 2, 2],
-    ['a quorum signed only another report', ['a', 'b', 'c'], 0, 2],
-  ])('stays in the outcome only if it has a quorum: %s', async (_, workers, signedAt, count) => {
-    const input = inputOf(['feed', 'whole'], '0.4', { targets: { feed: [target, target], whole: [target, target] } })
-    const { digest } = (await evaluateTail({ ...input, allowLossyCalls: true })).reports[signedAt]
-    expect((await evaluateSigned(input, async () => workers.map((worker) => ({ worker, digest })), 3)).reports).toHaveLength(count)
+describe('an outcome that today’s bricks compute differently', () => {
+  const inGroup = (byte) => ({ ...target, receiver: `0x${byte.repeat(20)}`, feed: true, group: `0x${'dd'.repeat(20)}` })
+  const digestsOf = ({ outcomeDigest, reports }) => [{ slot: -1, digest: outcomeDigest }, ...reports]
+
+  async function recover({ names = ['feed', 'call'], today = '8', more = {}, isSent = true }) {
+    const signed = await evaluateTail(inputOf(names, '7', more))
+    const input = inputOf(names, today, more)
+    const computed = await evaluateTail(input)
+    const sent = isSent ? signed.reports.map(({ node: _node, targetIndex: _index, feeds: _feeds, digest: _digest, ...row }) => row) : []
+    const recovered = recoverSignedOutcome(input, computed, { attestations: digestsOf(signed), sent, isSettled: isSent })
+    return { signed, computed, outcome: withSignedOutcome(computed, recovered) }
+  }
+
+  test('keeps the reports and the state that were stored', async () => {
+    const signed = await evaluateTail(inputOf(['limit', 'limited'], '7'))
+    const stored = storedOutcomeSchema.parse(JSON.parse(JSON.stringify(toStoredOutcome(signed))))
+    const { reports, state, outcomeDigest } = signed
+    expect(withSignedOutcome(await evaluateTail(inputOf(['limit', 'limited'], '8')), stored)).toMatchObject({ reports, state, outcomeDigest })
+    expect(withSignedOutcome(signed, stored)).toBe(signed)
   })
 
-  test('is the only reason to read the attestations', async () => {
-    const outcome = await evaluateSigned(inputOf(['feed', 'inverse'], '0'), () => Promise.reject(new Error('They were read.')), 3)
-    expect(outcome.reports).toHaveLength(1)
+  test.each([
+    ['other values', {}],
+    ['a fault', { names: ['whole'], today: '0.4' }],
+    ['a feed group', { names: ['feed', 'whole'], more: { targets: { feed: [inGroup('b1')], whole: [inGroup('b2')] } } }],
+  ])('takes the reports of an earlier release from its settlements: %s', async (_, options) => {
+    const { signed, outcome } = await recover(options)
+    expect([outcome.kind, outcome.code, outcome.reports]).toEqual(['settle', undefined, signed.reports])
+  })
+
+  test('marks an unsent report as lost, instead of taking today’s', async () => {
+    const { signed, outcome } = await recover({ isSent: false })
+    expect(outcome.reports).toMatchObject(signed.reports.map(({ slot, node, digest }) => ({ slot, node, digest, payload: '0x', isLost: true })))
+  })
+
+  test('keeps no state that was not signed', async () => {
+    const { signed, outcome } = await recover({ names: ['limit', 'limited'] })
+    expect([outcome.state, outcome.outcomeDigest]).toEqual([{}, signed.outcomeDigest])
+  })
+
+  test('is the computed one if the signatures match it', async () => {
+    const { computed, outcome } = await recover({ today: '7', isSent: false })
+    expect(outcome).toBe(computed)
   })
 })

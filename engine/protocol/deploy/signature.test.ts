@@ -6,7 +6,6 @@ import * as sr25519 from '@scure/sr25519'
 import { bytesToHex, concatHex, numberToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { expect, test } from 'vitest'
-import { hasPersonalSignature } from './approvers/signature-features'
 import { actMessage } from './message'
 import { ownerKeyOf } from './owner-key'
 import { sampleAct } from './sample-act.fixture'
@@ -97,13 +96,4 @@ test('an Ethereum wallet’s personal_sign is valid only for its own text and ke
     for (const other of [`0x${'0c'.repeat(20)}`, bytesToHex(KEYS.ecdsa.owner)])
       await expect(verifyText(message, signature, other)).rejects.toMatchObject({ code: 'act_altered' })
   }
-})
-
-test('acts need the feature of personal signatures as soon as one has such a signature', async () => {
-  const account = privateKeyToAccount(bytesToHex(seed))
-  const act = sampleAct({ owner: account.address.toLowerCase() })
-  const fromWallet = { act, signature: await account.signMessage({ message: actMessage(act) }) }
-  const fromFile = { act, signature: signRecoverable(keccak_256(textBytes(actMessage(act))), 27) }
-  expect(await hasPersonalSignature([fromFile])).toBe(false)
-  expect(await hasPersonalSignature([{ act: sampleAct(), signature: '0x' }, fromWallet], () => '0x')).toBe(true)
 })

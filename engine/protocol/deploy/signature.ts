@@ -28,7 +28,7 @@ const CLOSING_TAG = utf8ToBytes('</Bytes>')
  * Whether an ed25519 key signed the BLAKE2b-256 hash of a text, as Ledger’s Polkadot app does above 256 bytes. The text must be in
  * `<Bytes>` tags, because long transactions are hashed in the same way.
  */
-export function isLedgerSignature(bytes: Uint8Array, signature: string, owner: OwnerKey): boolean {
+function isLedgerSignature(bytes: Uint8Array, signature: string, owner: OwnerKey): boolean {
   const isWrapped =
     bytesEqual(bytes.subarray(0, OPENING_TAG.length), OPENING_TAG) && bytesEqual(bytes.subarray(-CLOSING_TAG.length), CLOSING_TAG)
   if (!isWrapped || bytes.length <= MAX_UNHASHED_BYTES) return false

@@ -25,7 +25,7 @@ export type OffenceFile = z.output<typeof offenceSchema>
 export const isOffence = (input: unknown): boolean => z.object({ format: z.string().startsWith('phat.offence/') }).safeParse(input).success
 
 /** Hashes all fields of an offence file except `contentHash`. */
-export const offenceHash = ({ contentHash: _, ...rest }: OffenceFile): Hex => hashOf(OFFENCE_FORMAT, rest)
+export const offenceHash = ({ contentHash: _, ...rest }: Readonly<Record<string, unknown>>): Hex => hashOf(OFFENCE_FORMAT, rest)
 
 const withContentHash = (file: OffenceFile): OffenceFile => ({ ...file, contentHash: offenceHash(file) })
 const unhashedHeader = { format: OFFENCE_FORMAT, contentHash: `0x${'00'.repeat(32)}` } as const

@@ -1,5 +1,5 @@
 import type { Hex } from '../../../bricks/kit/chains/hex'
-import { operatorCards, type WorkerCard } from '../committee/committee'
+import { operatorCards, quorumOf, type WorkerCard } from '../committee/committee'
 import type { Operator } from '../deploy/act'
 import type { Evidence } from './evidence'
 
@@ -15,6 +15,16 @@ export const cardsIn = ({ committee }: Pick<Evidence, 'committee'>): WorkerCard[
 export function labelIn(evidence: Pick<Evidence, 'committee'>, address: string): string {
   const operator = operatorsIn(evidence)?.find((one) => one.address === address)
   return operator ? `${operator.name} (${address})` : address
+}
+
+/** Returns the observations that a run’s agreement rests on, or all of them if it has none. */
+export const agreedObservationsIn = ({ observations, agreement }: Evidence): Evidence['observations'] =>
+  observations.filter(({ observation }) => agreement?.members.includes(observation.body.worker) ?? true)
+
+/** Whether a quorum has attested a slot. The caller has verified the attestations. */
+export function isSignedByQuorum({ committee, attestations }: Evidence, slot: number): boolean {
+  const signers = new Set(attestations.flatMap((one) => (one.slot === slot ? one.worker : [])))
+  return signers.size >= quorumOf(committee.members.length).q
 }
 
 /** Returns the addresses that observed or signed in a run, in ascending order. */

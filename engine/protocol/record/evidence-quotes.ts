@@ -10,7 +10,7 @@ import { labelIn, operatorsIn } from './evidence-members'
 
 /** Returns the enclave policy in a run’s signed terms. */
 export function policyIn({ deployment: { signedAct } }: Evidence): EnclavePolicy | undefined {
-  return 'terms' in signedAct.act && 'enclave' in signedAct.act.terms ? signedAct.act.terms.enclave : undefined
+  return 'terms' in signedAct.act ? signedAct.act.terms.enclave : undefined
 }
 
 export const enclavesIn = (evidence: Evidence): EvidenceEnclave[] | undefined => ('enclaves' in evidence ? evidence.enclaves : undefined)

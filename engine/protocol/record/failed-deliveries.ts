@@ -18,6 +18,7 @@ const PERMANENT_FAILURES = new Set([
   'attestation_shortfall',
   ...SLOT_TAKEN_CODES,
   'call_repeats',
+  'report_changed',
   ...['feed_moved', 'group_frozen', 'set_expired', 'original_runs'],
   ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])

@@ -34,7 +34,7 @@ const ADOPTION_RETRY_MS = 60_000
 /** A whole queue of calls may be waiting for their receiver, so each is checked after this fraction of its age. */
 const QUEUED_BACKOFF = 32
 /** The failures that do not depend on the receiver, so that a simulation says nothing about them. */
-const UNSENDABLE = new Set([...SLOT_TAKEN_CODES, 'attestation_shortfall', 'call_not_repeated', 'call_repeats'])
+const UNSENDABLE = new Set([...SLOT_TAKEN_CODES, 'attestation_shortfall', 'call_not_repeated', 'call_repeats', 'report_changed'])
 
 /**
  * Follows the undelivered reports of a run that has ended. It reopens the run if someone else has delivered one, or if one can be retried.

@@ -1,10 +1,12 @@
 import type { MemberObservation, RunChange } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
+import { evaluateTail } from '../../protocol/attest/evaluate-tail'
+import { toStoredOutcome } from '../../protocol/attest/stored-outcome'
 import type { RuntimeDeps } from '../deps'
 import { advanceRun } from '../runs/advance'
 import { joinSentences } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
-import { rememberAgreement } from '../runs/outcome'
+import { rememberAgreement, rememberOutcome, tailInputOf } from '../runs/outcome'
 import { agreementReachedEvent } from './agreement-events'
 import type { MemberResponses } from './ask-members'
 import { whyRetried } from './outage'
@@ -62,17 +64,19 @@ export function createProgressWriter(
     /** Stores the agreement. A `remark` is added to the run’s note, and so to its final reason. */
     async agreed(agreement: Agreement, remark: string): Promise<PreparedRun | null> {
       const prepared = remark === '' ? run.prepared : { ...run.prepared, note: joinSentences([run.prepared.note, remark]) }
+      const outcome = await evaluateTail(await tailInputOf(deps, loaded, agreement))
       const change = {
         run: run.id,
         from: from(),
         to: 'attesting',
-        agreement,
+        agreement: { ...agreement, outcome: toStoredOutcome(outcome) },
         reason: prepared.note,
         ...takeUnsaved([agreementReachedEvent(agreement)]),
         ...(remark === '' ? {} : { prepared }),
       } as const
       if (!(await advanceRun(deps, change))) return null
       rememberAgreement(deps, run.id, agreement)
+      rememberOutcome(deps, loaded, outcome)
       return { ...loaded, run: { ...run, prepared, status: 'attesting', waitsFor: null } }
     },
     /** Releases the run with `reason` shown on its page, so that it holds no claim while it waits. */

@@ -18,6 +18,7 @@ import { planLists } from '../runs/safe/plan-lists'
 import { agreementRefusedEvent, whyRefused } from './agreement-events'
 import { isWrittenSince, skipHandledRun } from './already-handled'
 import { askMembers, countPendingMembers, type MemberRefusal, type MemberResponse } from './ask-members'
+import { checkRelease } from './check-release'
 import { observationDeadlineOf } from './deadline'
 import { addressTask } from './member-task'
 import { createProgressWriter } from './observe-progress'
@@ -69,7 +70,10 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
     { ...deps.clock, nowMs },
     async (worker) => {
       const addressed = addressTask(deps, task, worker)
-      return validateObservation(await addressed.member.observe(addressed.task), worker, loaded, basis, deps)
+      const observation = validateObservation(await addressed.member.observe(addressed.task), worker, loaded, basis, deps)
+      const about = hasOperators ? (await deps.store.operator(worker.address))?.about : undefined
+      if (about) checkRelease(observation, about.program, run)
+      return observation
     },
   )
   const progress = createProgressWriter(deps, loaded, responses, { askedMs, deadlineMs })

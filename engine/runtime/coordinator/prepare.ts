@@ -1,5 +1,4 @@
 import { Fault } from '../../../bricks/kit'
-import { zonesIn } from '../../analysis/dry-run/verify/time-zones'
 import type { EpochSeal, Prepared } from '../../interfaces'
 import { holdersOf } from '../../protocol/attest/holders'
 import { releasesInForce } from '../../protocol/attest/releases'
@@ -9,6 +8,7 @@ import { committeePolicyOf, operatorsOf, quorumOfTerms } from '../../protocol/de
 import { RUN_KINDS } from '../../protocol/record/run-status'
 import { relevantRuntimes } from '../../protocol/record/runtimes'
 import { epochOf } from '../../protocol/schedule/due'
+import { zonesIn } from '../../workflow/bundle/time-zones'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import { openTargets } from '../destinations'

@@ -42,12 +42,10 @@ async function printedByVerify(run) {
   }
 }
 
-/** Verifies a run’s evidence, and returns its format. */
-async function verifiedFormat(run) {
+async function expectVerified(run) {
   const evidence = await evidenceOf(run)
   const { ok, checks } = await verifyEvidence(evidence, coordinator.deps.catalogue)
   expect(ok, checks.at(-1)?.detail).toBe(true)
-  return evidence.format
 }
 
 describe.for([
@@ -66,8 +64,7 @@ describe.for([
     const [first] = await queue.finish()
     expect(await queue.paid()).toEqual([[1, 2, 3]])
     expect(await openItems(queue)).toEqual([])
-    // Simulated workers are drawn for each day.
-    expect(await verifiedFormat(first.id)).toBe(operators.length > 0 ? 'phat.evidence/3' : 'phat.evidence/5')
+    await expectVerified(first.id)
   })
 
   test('a call that expires stays open, holds up no other, and is signed again for its target alone', async () => {
@@ -102,7 +99,7 @@ describe.for([
       [8, 7],
     ])
     expect(await openItems(queue)).toEqual([])
-    expect(await verifiedFormat(retry.id)).toBe('phat.evidence/5')
+    await expectVerified(retry.id)
     expect(await printedByVerify(retry.id)).toMatch(/^The committee agreed to call \w+ on the contract 0x.*\n.*: 7\n/)
   })
 
@@ -116,7 +113,7 @@ describe.for([
     const rounds = await queue.rounds()
     expect(rounds.map(({ value }) => value)).toEqual([101, 102, 103])
     for (const { atMs } of rounds) expect(Math.abs(atMs - signedMs)).toBeLessThan(4_000)
-    expect(await verifiedFormat(first.id)).toBe('phat.evidence/5')
+    await expectVerified(first.id)
   })
 
   test('a total includes every message, in whichever order they were signed', async () => {

@@ -1,3 +1,4 @@
+import { OWN_RELEASE } from '../../protocol/observe/release-mark'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MemberTask } from '../../interfaces'
@@ -30,7 +31,7 @@ async function askedBy(tasks: readonly MemberTask[]): Promise<number> {
   const { source } = coordinator.installation
   const before = source.asked.length
   const seen = await Promise.all(tasks.map((task) => coordinator.members.observe(task)))
-  for (const { exchanges } of seen) expect(exchanges).toMatchObject([{ reply: { status: 200 } }])
+  for (const { exchanges } of seen) expect(exchanges).toMatchObject([{ reply: { status: 200 } }, { request: { url: `release:${OWN_RELEASE}` } }])
   return source.asked.length - before
 }
 

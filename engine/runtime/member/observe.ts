@@ -4,6 +4,7 @@ import { isRetry } from '../../protocol/attest/retry'
 import { observationBodySchema } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { withQueueBudget } from '../../protocol/observe/queue-budget'
+import { withReleaseMark } from '../../protocol/observe/release-mark'
 import { type HttpWithSecrets, withSecrets } from '../../protocol/observe/secrets'
 import { isStorable, toStorableJson } from '../../protocol/observe/storable'
 import { unstorableReplyFault, withStorableReplies } from '../../protocol/observe/storable-replies'
@@ -75,7 +76,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
     tookMs: Math.round((deps.clock.monotonicMs() - startedMs) * 10) / 10,
   }))
   const { observed, tookMs } = await finishTogether(prepared, deps.clock, timed)
-  const { body, exchanges } = observed
+  const { body, exchanges } = withReleaseMark(observed)
   const traces: typeof observed.traces =
     isolatesSources && !isStorable(observed.traces) ? JSON.parse(toStorableJson(observed.traces)) : observed.traces
   await deferIfChainIsDown(key, bundle, observed, deps, optional)

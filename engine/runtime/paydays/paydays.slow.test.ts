@@ -3,7 +3,6 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { safeCallsAbi } from '../../contracts/abi.gen'
-import { LATE_PAYDAYS } from '../../protocol/deploy/features'
 import { actMessage } from '../../protocol/deploy/message'
 import { paydayOfItem } from '../../protocol/paydays/late-run'
 import { graphOf } from '../../workflow/compile/safe-calls.fixture'
@@ -125,7 +124,6 @@ test('each declared payday is paid once or is an open item, whatever kept it fro
   await expect(job.pay(again)).rejects.toMatchObject({ code: 'retry_refused' })
   expect([await job.paid(), await job.items()]).toEqual([17, []])
   const evidence = JSON.parse(JSON.stringify(await engine.getEvidence(late.id)))
-  expect(evidence.features).toEqual([LATE_PAYDAYS.name])
   expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
 })
 

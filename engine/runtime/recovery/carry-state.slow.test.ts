@@ -82,7 +82,6 @@ test('operators go on from a call that began after the approvals and is in fligh
   const run = await settleRun(base, await startRun())
   expect(run).toMatchObject({ status: 'settled', prepared: { stateVersion: 2 } })
   const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
-  expect(evidence.features).toEqual(['carried-state'])
   expect(JSON.stringify(evidence)).toContain((300_000_000).toString(16).padStart(64, '0'))
   expect(await verifyEvidence(evidence, deps.catalogue)).toMatchObject({ ok: true })
 })

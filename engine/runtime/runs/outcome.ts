@@ -1,8 +1,7 @@
 import type { Hex } from 'viem'
 import type { Agreement } from '../../protocol/agree/agreement'
-import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import type { TailInput, TailResult } from '../../protocol/attest/evaluate-tail'
-import { quorumOf } from '../../protocol/committee/committee'
+import { evaluateTail, type TailInput, type TailResult } from '../../protocol/attest/evaluate-tail'
+import { recoverSignedOutcome, withSignedOutcome } from '../../protocol/attest/signed-outcome'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
@@ -37,17 +36,27 @@ export const rememberAgreement = (deps: Pick<RuntimeDeps, 'store'>, run: Hex, ag
     Math.ceil((Object.keys(agreement.values).length + 1) / 3) + (agreement.dueRows ? LIST_CACHE_SIZE : 0),
   )
 
-/**
- * Evaluates the workflow’s tail for a run’s agreement, once per process. The coordinator’s result has no authority of its own: it only
- * counts where the members’ signatures match it.
- */
+/** Returns a run’s outcome, once per process. It has no authority of its own: it only counts where the members’ signatures match it. */
 export const outcomeOf = (deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> =>
-  outcomes(deps).once(loaded.run.id, () => evaluateRun(deps, loaded), cacheSizeOf(loaded))
+  outcomes(deps).once(loaded.run.id, async () => loadOutcome(deps, loaded, await agreementOf(deps, loaded.run.id)), cacheSizeOf(loaded))
 
-async function evaluateRun(deps: Pick<RuntimeDeps, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> {
-  const { run } = loaded
-  const input = await tailInputOf(deps, loaded, await agreementOf(deps, run.id))
-  return evaluateSigned(input, () => deps.store.attestations(run.id), quorumOf(run.prepared.committee.members.length).q)
+/** Puts an outcome that has just been stored into the cache. */
+export const rememberOutcome = (deps: Pick<RuntimeDeps, 'store'>, loaded: PreparedRun, outcome: TailResult): void =>
+  outcomes(deps).set(loaded.run.id, Promise.resolve(outcome), cacheSizeOf(loaded))
+
+/** Loads the reports and the state that a run’s members were asked to sign, and evaluates its tail again for the traces. */
+export async function loadOutcome(
+  deps: Pick<RuntimeDeps, 'store' | 'catalogue'>,
+  loaded: PreparedRun,
+  agreement: Agreement,
+): Promise<TailResult> {
+  const { store } = deps
+  const { id, status } = loaded.run
+  const [input, stored] = await Promise.all([tailInputOf(deps, loaded, agreement), store.signedOutcome(id)])
+  const computed = await evaluateTail(input)
+  if (stored) return withSignedOutcome(computed, stored)
+  const [attestations, sent] = await Promise.all([store.attestations(id), store.settlements(id)])
+  return withSignedOutcome(computed, recoverSignedOutcome(input, computed, { attestations, sent, isSettled: status === 'settled' }))
 }
 
 /** Loads the inputs of a run’s tail for an agreement, which need not be stored yet. */

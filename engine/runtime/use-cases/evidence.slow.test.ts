@@ -54,10 +54,11 @@ test('a deployment of each generation settles side by side, and both verify and 
   ] as const
   const first = await settleAndVerify(ids[0])
   const second = await settleAndVerify(ids[1])
-  expect(first.evidence.format).toBe('phat.evidence/2')
+  expect(first.evidence.base).toBe('phat.evidence/2')
   expect(Object.keys(first.evidence.committee)).toEqual(['epoch', 'randomness', 'rosterSeed', 'rosterSize', 'policy', 'members', 'draw'])
   expect(second.evidence).toMatchObject({
-    format: 'phat.evidence/3',
+    format: 'phat.evidence/8',
+    base: 'phat.evidence/3',
     deployment: { founders: await coordinator.deps.store.registrars() },
     committee: { kind: 'drawn' },
   })

@@ -1,25 +1,5 @@
-import { hashMessage } from 'viem'
 import { expect, test } from 'vitest'
-import { evidenceNeedsOf } from '../../protocol/deploy/features'
-import { actMessage } from '../../protocol/deploy/message'
-import { keyAt } from '../member/fake-deps.fixture'
-import { OWNER, taskOf } from '../member/task.fixture'
-import { awaitedWritesOfRun, joinSettlements, replayInputsOf, runFactsOf } from './evidence'
-
-const task = taskOf('named')
-const byWallet = ({ act }) => ({ act, signature: keyAt(OWNER).sign(hashMessage(actMessage(act))) })
-
-test.each([
-  ['a scheduled run', {}, []],
-  ['a pay list without a due row', { dueRows: {} }, ['pay-lists']],
-  ['a late payday', { act: { action: 'retry', slot: -1, paydayMs: 0 } }, ['late-paydays']],
-  ['a retried event', { act: { action: 'retry', slot: -1 } }, ['event-retries']],
-  ['a call that is declared unpaid', { act: { action: 'retry', slot: 0, nonce: 2, unpaid: true } }, ['unpaid-calls']],
-  ['terms with a personal signature', { signedAct: byWallet(task.signedAct) }, ['personal-signatures']],
-])('the features that a verifier needs for %s', async (_, { act, dueRows, signedAct = task.signedAct }, features) => {
-  const facts = await runFactsOf({ ...task.run, act: act ? { act } : null }, { dueRows }, [signedAct])
-  expect(evidenceNeedsOf([], { ...facts, targets: {} }).features).toEqual(features)
-})
+import { awaitedWritesOfRun, joinSettlements, replayInputsOf } from './evidence'
 
 test('evidence names the rows that were due, if a run has any', () => {
   expect(replayInputsOf({}, { dueRows: { pay: [1] } })).toEqual({ dueRows: { pay: [1] } })

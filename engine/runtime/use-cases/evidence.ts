@@ -1,25 +1,18 @@
+import { RUN_FEATURES } from '../../protocol/deploy/features'
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, RunRecord } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
-import { evaluateSigned } from '../../protocol/attest/evaluate-signed'
-import { isRereading } from '../../protocol/attest/rereading'
-import { bundleOfRun, isRetry, retryInputSchema } from '../../protocol/attest/retry'
-import { retriesEvent } from '../../protocol/chain-watch/event-retry'
-import { quorumOf } from '../../protocol/committee/committee'
-import type { DeploymentTerms, SignedAct } from '../../protocol/deploy/act'
-import { declaresUnpaid, hasValues } from '../../protocol/deploy/act'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
-import { hasLedgerSignature, hasPersonalSignature } from '../../protocol/deploy/approvers/signature-features'
-import { evidenceNeedsOf } from '../../protocol/deploy/features'
-import { committeePolicyOf, operatorsOf, termsNonceOf } from '../../protocol/deploy/terms'
-import { paysPayday } from '../../protocol/paydays/late-run'
+import { committeePolicyOf, operatorsOf } from '../../protocol/deploy/terms'
 import type { RunEvent } from '../../protocol/record/events'
 import {
   ALREADY_ANSWERED,
   ALREADY_PAID,
   type DrawnCommittee,
+  EVIDENCE_FORMAT,
   type Evidence,
   evidenceSchema,
   sealEvidence,
@@ -33,9 +26,9 @@ import { foldBatchReviews, foldSkippedReports } from '../../protocol/record/fold
 import { hideNodeHosts } from '../../protocol/record/hide-node-hosts'
 import { joinRuntimes } from '../../protocol/record/runtimes'
 import { runEndSchema } from '../../protocol/record/statuses'
-import { epochOf } from '../../protocol/schedule/due'
 import type { BundleContent } from '../../workflow/bundle/bundle'
-import { readBundle } from '../../workflow/bundle/make-bundle'
+import { withVersion } from '../runs/load'
+import { loadOutcome } from '../runs/outcome'
 import { loadState } from '../runs/state'
 import { drawForEpoch } from '../signer-sets/draw'
 import type { CaseDeps } from './deps'
@@ -82,28 +75,12 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   ])
   // Details that were pruned or deleted in the meantime must not be taken for complete ones.
   await loadWholeRun(deps, id)
-  const bundle = readBundle(versionRecord.bundleText, versionRecord.bundleId)
-  const snapshot = { version: state.version, values: state.values }
-  const outcome =
-    agreement &&
-    (await evaluateSigned(
-      {
-        bundle: bundleOfRun(bundle, run),
-        catalogue: deps.catalogue,
-        deployment: deployment.id,
-        run: id,
-        validityMs: act.terms.validityMs,
-        targets: prepared.targets,
-        agreement,
-        trigger: run.input,
-        state: snapshot,
-        notAfterMs: prepared.queue?.notAfterMs,
-        releases: prepared.releases,
-        termsNonce: termsNonceOf(act),
-      },
-      () => attestations,
-      quorumOf(prepared.committee.members.length).q,
-    ))
+  const loaded = { ...(await withVersion(deps, run)), run: { ...run, prepared } }
+  const { bundle } = loaded
+  const outcome = agreement && (await loadOutcome(deps, loaded, agreement))
+  // Only the digest of a lost report is known, which proves nothing.
+  const lostSlots = outcome?.reports.flatMap(({ slot, isLost }) => (isLost ? slot : [])) ?? []
+  const isKnown = ({ slot }: { slot: number }) => !lostSlots.includes(slot)
   const { id: runId, number, triggerKey, dueMs, input } = run
   // Evidence is made to be passed on, so it names no RPC node.
   const rpcUrls = [...deps.chains.values(), ...deps.substrateChains.values()].flatMap(({ settings }) => settings.rpcUrls)
@@ -111,10 +88,11 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const end = runEndSchema.safeParse(run.status)
   const { founders, instance = act.instance } = deployment
   const keys = keysOfVersion(deployment.keyChanges, versionRecord.signedAct)
-  const isFormat1 = drawn?.draw === undefined && observations.every(({ body }) => body.bundle === undefined)
-  const firstGenerationFormat = isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2'
+  const isSubstrate = hasSubstrateTarget(act.terms.targets)
   const parts = {
-    format: founders ? 'phat.evidence/3' : firstGenerationFormat,
+    format: EVIDENCE_FORMAT,
+    base: baseFormatOf(founders !== undefined, isSubstrate),
+    features: RUN_FEATURES,
     bundle: { id: bundle.id, text: bundle.text },
     deployment: {
       id: deployment.id,
@@ -139,8 +117,8 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     },
     committee: operators ? { kind: 'operators', members: operators } : { ...drawn, ...(founders ? { kind: 'drawn' } : {}) },
     targets: prepared.targets,
-    ...(hasSubstrateTarget(act.terms.targets) ? { format: 'phat.evidence/4', accounts: prepared.accounts ?? {} } : {}),
-    state: snapshot,
+    ...(isSubstrate && { accounts: prepared.accounts ?? {} }),
+    state: { version: state.version, values: state.values },
     observations: observations.map(({ body, signature, exchanges }) => ({ observation: { body, signature }, exchanges })),
     agreement: agreement && {
       setHash: agreement.setHash,
@@ -149,7 +127,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       values: agreement.values,
       settled: agreement.settled,
     },
-    reports: (outcome?.reports ?? []).map(({ slot, node, chain, anchor, payload, report, digest }) => ({
+    reports: (outcome?.reports ?? []).filter(isKnown).map(({ slot, node, chain, anchor, payload, report, digest }) => ({
       slot,
       node,
       chain,
@@ -158,50 +136,32 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       report: writeReport(report),
       digest,
     })),
-    attestations: attestations.map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
-    settlements: joinSettlements(events, settlements).map(({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
-      slot,
-      chain,
-      status,
-      txHash,
-      blockNumber: blockNumber === null ? null : String(blockNumber),
-      blockHash,
-    })),
+    attestations: attestations.filter(isKnown).map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
+    settlements: joinSettlements(events, settlements)
+      .filter(isKnown)
+      .map(({ slot, chain, status, txHash, blockNumber, blockHash }) => ({
+        slot,
+        chain,
+        status,
+        txHash,
+        blockNumber: blockNumber === null ? null : String(blockNumber),
+        blockHash,
+      })),
   }
   const quotes = act.terms.enclave && { enclaves: await store.enclaveClaims(participantsOf(parts), agreement?.nowMs ?? dueMs) }
-  const isBackdated = agreement !== null && parts.reports.some(({ report }) => Number(report.observedAt) < agreement.nowMs)
-  const isFormat5 = isRetry(run) || isBackdated || (drawn !== null && drawn.epoch !== epochOf(dueMs))
-  const earlierTerms = (keys.keyChanges ?? []).flatMap((change) => ('terms' in change.act ? change.act.terms : []))
-  const retriedTerms = isRetry(run) ? retryInputSchema.safeParse(input).data?.committee.signedAct : undefined
-  const signedActs = [versionRecord.signedAct, keys.keyChanges ?? [], run.act ?? [], retriedTerms ?? []].flat()
-  const runFacts = { ...prepared, ...(await runFactsOf(run, agreement, signedActs)) }
-  const needs = evidenceNeedsOf([act.terms, ...earlierTerms], runFacts, bundle.content.plan.steps)
-  const features = needs.features.length > 0 && { features: needs.features }
-  const extension = Math.max(needs.format, keys.keyChanges ? 7 : 0, isFormat5 ? 5 : 0)
-  const format = extension ? { format: `phat.evidence/${extension}`, base: parts.format } : {}
   const rows = bundle.content.settlements.some(({ outcomePort }) => outcomePort) ? await store.effects(id) : []
-  const awaited = awaitedWritesOfRun(bundleOfRun(bundle, run).content, parts.reports, rows)
+  const awaited = awaitedWritesOfRun(bundle.content, parts.reports, rows)
   const unsigned = awaited.length > 0 && {
     unsigned: unsignedPartOf(awaited, bundle.content.plan.steps, { effects: await store.effects(id), events: await store.events(id, 0) }),
   }
-  return evidenceSchema.parse({ ...parts, ...format, ...features, ...quotes, ...unsigned, contentHash: `0x${'00'.repeat(32)}` })
+  return evidenceSchema.parse({ ...parts, ...quotes, ...unsigned, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 type StoredAgreement = Awaited<ReturnType<CaseDeps['store']['agreement']>>
 
-/** Returns the facts that decide which features a verifier needs. `signedActs` are all acts in the file. */
-export async function runFactsOf(run: RunRecord, agreement: StoredAgreement, signedActs: readonly SignedAct[]) {
-  const act = run.act?.act
-  return {
-    hasLedgerSignature: await hasLedgerSignature(signedActs),
-    hasPersonalSignature: await hasPersonalSignature(signedActs),
-    isRereading: isRereading(run),
-    isLatePayday: paysPayday(act),
-    hasPayList: agreement?.dueRows !== undefined,
-    hasValues: hasValues(act),
-    declaresUnpaid: declaresUnpaid(act),
-    isEventRetry: retriesEvent(act),
-  }
+function baseFormatOf(isSecondGeneration: boolean, isSubstrate: boolean): Evidence['base'] {
+  if (isSubstrate) return 'phat.evidence/4'
+  return isSecondGeneration ? 'phat.evidence/3' : 'phat.evidence/2'
 }
 
 /** Returns the inputs of a replay that only some runs have. */

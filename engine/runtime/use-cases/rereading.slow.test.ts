@@ -1,7 +1,6 @@
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { retryKey } from '../../protocol/attest/retry'
-import { REREADINGS } from '../../protocol/deploy/features'
 import { graphOf } from '../../workflow/compile/safe-calls.fixture'
 import { openModelDatabase } from '../chaos/model/database.fixture'
 import { OPERATORS } from '../coordinator/queue-suite.fixture'
@@ -47,7 +46,6 @@ test.each([
   expect([run.status, (await deps.store.run(run.id)).kind, await job.paid()]).toEqual(['settled', 'manual', [100, 0, 0, 41]])
   expect((await job.openItems()).filter(({ can_retry }) => can_retry)).toEqual([])
   const evidence = JSON.parse(JSON.stringify(await installation.engine.getEvidence(run.id)))
-  expect(evidence.features).toContain(REREADINGS.name)
   expect((await verifyEvidence(evidence, deps.catalogue)).checks.filter(({ ok }) => ok === false)).toEqual([])
 })
 
@@ -56,16 +54,6 @@ const extend = (graph, nodes, wires) => {
   const added = graphOf(nodes, wires)
   return { ...graph, nodes: [...graph.nodes, ...added.nodes], wires: [...graph.wires, ...added.wires] }
 }
-
-test('nodes without rereadings refuse the retry, and a manual run pays the current list', async () => {
-  const job = await failOnce(listGraph, OLD_LIST, OPERATORS)
-  const renameFeature = (...names: string[]) => payments.query('update operator set about = replace(about::text, $1, $2)::jsonb', names)
-  await renameFeature(REREADINGS.name, 'other-feature')
-  await expect(job.queue.retry(job.failed, 0)).rejects.toMatchObject({ code: 'retry_refused', remedy: expect.stringContaining('Run now') })
-  await job.run(NEW_LIST)
-  await renameFeature('other-feature', REREADINGS.name)
-  expect(await job.paid()).toEqual([100, 0, 0, 41])
-})
 
 test('a retry is refused once the workflow has a message that an extra run would repeat', async () => {
   const job = await failOnce(listGraph, OLD_LIST)

@@ -7,14 +7,14 @@ import type { VerifyResult } from '../results'
 
 /** Implements `verify`. */
 export async function verifyRun(evidence: unknown): Promise<VerifyResult> {
-  const { ok, checks, replay, releases, warnings, needsUpgrade } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
+  const { ok, checks, replay, notReplayed, warnings, needsUpgrade } = await replayEvidence(evidence, loadBricksOf, loadQuoteVerifier)
   const end = replay?.evidence.run.end
   const { reason, runtimes } = splitRuntimes(replay?.evidence.run.reason)
   const caveats = replay ? quoteLimits(replay.evidence, true) : []
   return {
     ok,
     checks,
-    ...(releases && { releases }),
+    ...(notReplayed && { notReplayed, releases: notReplayed.releases }),
     ...(runtimes && { runtimes }),
     ...(warnings && { warnings }),
     ...(caveats.length > 0 && { caveats }),

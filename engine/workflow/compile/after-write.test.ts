@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../analysis/stress/stress.fixture'
-import { featuresOfSteps } from '../../protocol/deploy/features'
 import { harvestGraph } from './after-write.fixture'
 import { compile } from './compile'
 import { newestBrick } from './resolve'
@@ -12,16 +11,14 @@ const decide = { five: brick('constant', { type: 'decimal', value: '5' }), check
 const DECIDE = 'five.value>check.left start.run>check.run'
 const found = (graph) => compile(graph, catalogue).diagnostics.map(({ severity, code, node }) => `${severity} ${code} at ${node}`)
 
-test('a write’s outputs enter the bundle only if they are wired, and then need a feature', () => {
+test('a write’s outputs enter the bundle only if they are wired', () => {
   const plain = compile(harvestGraph(), catalogue).compiled
   expect(Object.keys(plain.types).filter((port) => port.startsWith('harvest.'))).toEqual([])
-  expect(featuresOfSteps(plain.plan.steps)).toEqual([])
 
   const { compiled, diagnostics } = compile(harvestGraph({ tell }, 'harvest.transaction>tell.body'), catalogue)
   expect(diagnostics).toEqual([])
   expect(compiled.types).toEqual({ ...plain.types, 'harvest.transaction': 'text' })
   expect(compiled.plan.steps.at(-1)).toMatchObject({ id: 'tell', part: 'tail', after: 'harvest' })
-  expect(featuresOfSteps(compiled.plan.steps).map(({ name }) => name)).toEqual(['steps-after-writes'])
 })
 
 test.for([

@@ -1,3 +1,4 @@
+import { EXIT } from '../../../engine/cli/command'
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
@@ -37,7 +38,8 @@ async function openWithCommand(command: string, file: string): Promise<string[]>
   Object.assign(TextEncoder.prototype, { encode: observed(encode), encodeInto: observed(encodeInto) })
   Object.assign(console, { log: print, error: print })
   try {
-    if ((await main([command, file])) !== 0) throw new Error(`“phat ${command}” rejects ${file}:\n${output.join('\n')}`)
+    const exit = await main([command, file])
+    if (exit !== EXIT.ok && exit !== EXIT.notReplayed) throw new Error(`“phat ${command}” rejects ${file}:\n${output.join('\n')}`)
     return found
   } finally {
     Object.assign(TextEncoder.prototype, { encode, encodeInto })

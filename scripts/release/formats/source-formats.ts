@@ -42,10 +42,10 @@ export async function findSourceFormats(root: string): Promise<string[]> {
   const files = ['app', 'bricks', 'engine'].flatMap((folder) => readProductCode(path.join(root, folder)))
   const names = new Set(files.flatMap((code) => (code.includes('phat.') && code.replace(COMMENT_LINE, '').match(FORMAT_NAME)) || []))
   // The tree may be an earlier release’s, which lacks some of today’s features.
-  const features = FEATURES.filter(({ name }) => files.some((code) => code.includes(`'${name}'`)))
+  const features = FEATURES.filter((name) => files.some((code) => code.includes(`'${name}'`)))
   return [
     ...names,
-    ...features.map(({ name }) => `feature:${name}`),
+    ...features.map((name) => `feature:${name}`),
     ...findPackings(root).map((byte) => `packed-run:${byte}`),
     ...(await findTables(root)).map((name) => `table:${name}`),
   ].sort()

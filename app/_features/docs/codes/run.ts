@@ -117,6 +117,12 @@ export const runCodes: CodeGroup = {
       cause: 'The workers agreed, but fewer than a quorum of them signed the report before it would have expired.',
       remedy: 'Wait for the next run. If this keeps happening, give runs more time, or deploy with a longer validity period for reports.',
     },
+    report_changed: {
+      title: 'Signed report cannot be sent',
+      cause:
+        'The report was signed before an upgrade, and had not been sent. Today’s bricks compute another report, which the signatures do not cover. It is not signed again.',
+      remedy: 'Once the report has expired, check that its receiver has not got it. Then do this work another way, and dismiss the item.',
+    },
     budget_spent: {
       title: 'Daily gas budget exhausted',
       cause:

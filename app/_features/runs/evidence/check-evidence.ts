@@ -27,8 +27,9 @@ export interface EvidenceVerdict {
   lines: EvidenceLine[]
   /** Present for valid evidence of a second-generation deployment. */
   signers?: SignerSummary | undefined
-  /** The past releases whose rules the run needs, and its steps’ doubts about their input. */
-  releases?: string[] | undefined
+  /** Says why the run was not replayed, if nothing else is wrong. `ok` is then false, and `lines` has only the checks that passed. */
+  notReplayed?: string | undefined
+  /** The steps’ doubts about their input. */
   warnings?: string[] | undefined
   bytes: number
   tookMs: number
@@ -44,19 +45,23 @@ export async function checkEvidence(text: string, view: RunView, now: () => numb
   const input = readJson(text)
   const verification = await verifyEvidence(input, catalogueOf(bricks))
   assertCheckable(verification, 'Reload the page to get the installation’s current version.')
-  const { ok, checks, signers, releases, warnings } = verification
-  const lines: EvidenceLine[] = [...checks]
+  const { ok, checks, signers, notReplayed, warnings } = verification
+  const lines: EvidenceLine[] = notReplayed ? checks.filter((check) => check.ok) : [...checks]
   const parsed = evidenceSchema.safeParse(input)
-  if (ok && parsed.success) {
+  if ((ok || notReplayed) && parsed.success) {
     const mismatch = findDisplayMismatch(parsed.data, view)
-    lines.push({
-      id: 'shown',
-      title: 'This page shows what was verified',
-      ok: mismatch === undefined,
-      detail: mismatch ?? `${view.events.length} events`,
-    })
+    // Without a replay, the page also shows values that nothing has confirmed.
+    if (ok || mismatch !== undefined)
+      lines.push({
+        id: 'shown',
+        title: 'This page shows what was verified',
+        ok: mismatch === undefined,
+        detail: mismatch ?? `${view.events.length} events`,
+      })
   }
-  return { ok: lines.every((line) => line.ok), lines, signers, releases, warnings, bytes, tookMs: Math.round(now() - startedMs) }
+  const hasNoFailure = lines.every((line) => line.ok)
+  const tookMs = Math.round(now() - startedMs)
+  return { ok: ok && hasNoFailure, lines, signers, notReplayed: hasNoFailure ? notReplayed?.message : undefined, warnings, bytes, tookMs }
 }
 
 function readJson(text: string): unknown {

@@ -38,7 +38,9 @@ export function ProofBand({ verified, checks }: { verified: Verified; checks: Ru
           <h2 className={cx('font-strong text-md', tone === 'bad' && 'text-bad')}>{text}</h2>
           <p className="flex flex-wrap gap-x-4 text-ink-2 text-xs">
             <SignatureCount checks={checks} />
-            {verified.state === 'done' && <span className="text-ink-3">{texts.took(verified.verdict.tookMs)}</span>}
+            {verified.state === 'done' && !verified.verdict.notReplayed && (
+              <span className="text-ink-3">{texts.took(verified.verdict.tookMs)}</span>
+            )}
           </p>
         </div>
         {'again' in verified && (
@@ -83,7 +85,8 @@ function Body({ verified }: { verified: Verified }) {
         </p>
       </div>
     )
-  const { lines, ok, signers, releases, warnings = [] } = verified.verdict
+  const { lines, signers, notReplayed, warnings = [] } = verified.verdict
+  const ok = lines.every((line) => line.ok)
   const first = PRIMARY_CHECKS.flatMap((id) => lines.find((line) => line.id === id) ?? [])
   const rest = lines.filter(({ id }) => !PRIMARY_CHECKS.includes(id))
   const failed = lines.filter((line) => !line.ok)
@@ -98,7 +101,7 @@ function Body({ verified }: { verified: Verified }) {
         ))}
       </ul>
       {ok &&
-        [...(releases ? [texts.pastRules(releases)] : []), ...warnings].map((note) => (
+        (notReplayed ? [notReplayed, texts.onlySigned] : warnings).map((note) => (
           <p key={note} className="flex gap-2 py-1 text-ink-2 text-xs">
             <TriangleAlert size={14} role="img" aria-label={texts.warning} className="mt-px shrink-0 text-warn" />
             <span className="min-w-0 break-words">{note}</span>

@@ -16,6 +16,7 @@ export const verifyTexts = {
   verdicts: {
     replayed: 'Signatures and replay are valid',
     signed: 'The signatures are valid',
+    notReplayed: 'Signed, not replayed',
     incomplete: 'Only partly verified',
     failed: 'Verification failed',
   },

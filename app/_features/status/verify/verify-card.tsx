@@ -12,7 +12,7 @@ import type { CheckLine } from './check-proof'
 import { verifyTexts as texts } from './texts'
 import type { StatusVerification } from './verify-status'
 
-const TONES = { replayed: 'ok', signed: 'ok', incomplete: 'warn', failed: 'bad' } as const
+const TONES = { replayed: 'ok', signed: 'ok', notReplayed: 'warn', incomplete: 'warn', failed: 'bad' } as const
 
 async function fetchEvidence(slug: string, run: string): Promise<unknown> {
   const response = await fetch(routePath(streams.statusEvidence.path, { slug, run })).catch((cause: unknown) =>

@@ -27,12 +27,16 @@ export async function verifyStatus(status: PublicStatus, loadEvidence: (run: str
   const notChecked = unproven.length > 0 ? [texts.noProof(verifyTexts.nameOf(unproven))] : []
   const { evidence } = status
   let replay: CheckLine | undefined
+  let verdict: StatusVerification['verdict'] = evidence.state === 'public' ? 'incomplete' : 'signed'
   if (evidence.state === 'withheld') notChecked.push(texts.replay(texts.why[evidence.reason]))
   else
     try {
       const [file, { checkReplay }] = await Promise.all([loadEvidence(evidence.run), import('./check-replay')])
       const digests = proven.flatMap(({ feed, proof }) => (proof.report.run === evidence.run ? digestOfProof(proof, feed.chain) : []))
-      replay = await checkReplay(file, digests)
+      const result = await checkReplay(file, digests)
+      if ('notReplayed' in result) notChecked.push(texts.replay(result.notReplayed))
+      else replay = result
+      verdict = replay ? 'replayed' : 'notReplayed'
     } catch (error) {
       notChecked.push(texts.replay(toProblem(error).detail))
     }
@@ -40,6 +44,6 @@ export async function verifyStatus(status: PublicStatus, loadEvidence: (run: str
   if (earlier.length > 0) notChecked.push(texts.earlierRun(verifyTexts.nameOf(earlier.map(({ feed }) => feed))))
   notChecked.push(texts.chain, ...(status.committee.kind === 'simulated' ? [texts.simulated] : []))
   const hasFailed = replay?.ok === false || feeds.some(({ lines }) => lines.some(({ ok }) => !ok))
-  const isIncomplete = feeds.length === 0 || unproven.length > 0 || (evidence.state === 'public' && !replay)
-  return { verdict: hasFailed ? 'failed' : isIncomplete ? 'incomplete' : replay ? 'replayed' : 'signed', feeds, replay, notChecked }
+  if (feeds.length === 0 || unproven.length > 0) verdict = 'incomplete'
+  return { verdict: hasFailed ? 'failed' : verdict, feeds, replay, notChecked }
 }

@@ -102,7 +102,7 @@ const deletePackedRows = (tx: Transaction, ids: readonly string[]) => tx.$execut
   with observations as (delete from observation where run_id = any(${ids})),
     attestations as (delete from attestation where run_id = any(${ids})),
     events as (delete from event e where run_id = any(${ids}) and ${isPackedEvent}),
-    agreements as (update agreement set agreement = agreement - '{set,judgements,left,absent}'::text[] where run_id = any(${ids})),
+    agreements as (update agreement set agreement = agreement - '{set,judgements,left,absent,outcome}'::text[] where run_id = any(${ids})),
     mined as materialized (select n.chain, n.address, n.nonce from ${MINED_NONCES} where s.run_id = any(${ids})),
     calls as (update nonce n set data = '0x' from mined m where (n.chain, n.address, n.nonce) = (m.chain, m.address, m.nonce)),
     transactions as (delete from tx t using mined m where (t.chain, t.address, t.nonce) = (m.chain, m.address, m.nonce))

@@ -149,6 +149,6 @@ async function pruneDetails(tx: Transaction, ids: readonly string[], nowMs: numb
       attestations as (delete from attestation where run_id = any(${ids})),
       events as (delete from event e where run_id = any(${ids}) and not ${isKeptEvent}),
       packs as (update packed_run set details = null, text_bytes = 0 where run_id = any(${ids})),
-      agreements as (update agreement set agreement = agreement - '{set,judgements,left,absent}'::text[] where run_id = any(${ids}))
+      agreements as (update agreement set agreement = agreement - '{set,judgements,left,absent,outcome}'::text[] where run_id = any(${ids}))
     update run set cleared_ms = ${nowMs}, input = 'null', act = null, prepared = null where id = any(${ids})`
 }

@@ -5,6 +5,7 @@ import type { Attestation as AttestationRow, Run } from '../../../../prisma/clie
 import type { NewRun, ObservationRecord, RunChange, RunRecord, StateSnapshot } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import type { Attestation } from '../../../protocol/attest/attestation'
+import { type SignedOutcome, storedOutcomeSchema } from '../../../protocol/attest/stored-outcome'
 import type { StepTrace } from '../../../protocol/evaluate/evaluate'
 import { exchangeSchema, type Observation, observationSchema, settledReadSchema } from '../../../protocol/observe/observation'
 import { anyJson, toStorableJson } from '../../../protocol/observe/storable'
@@ -54,6 +55,8 @@ export interface RunStore {
   recordings(run: Hex, workers?: readonly Hex[]): Promise<(Observation & Pick<ObservationRecord, 'exchanges'>)[]>
   /** Returns null if the run has no agreement, or has been pruned. */
   agreement(run: Hex): Promise<Agreement | null>
+  /** Returns the outcome that a run’s members were asked to sign. Release 0.6.0 and earlier stored none. */
+  signedOutcome(run: Hex): Promise<SignedOutcome | undefined>
   attestations(run: Hex): Promise<Attestation[]>
   effects(run: Hex): Promise<EffectRecord[]>
   /**
@@ -88,6 +91,7 @@ export const agreementSchema = agreementRest.extend({
   set: z.array(observationSchema),
   settled: z.record(z.string(), settledReadSchema),
 })
+const withOutcomeSchema = z.object({ outcome: storedOutcomeSchema.optional() }).nullable()
 const RUN_ID_LENGTH = 66
 const EVENT_TYPES = Object.keys(eventDataSchemas)
 const runEventSchema = z.object({
@@ -134,6 +138,10 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
   const run = groupCommit<Hex, RunRecord | null>({ write: readRuns, orderOf: (id) => id })
   /** A run’s observations are either all in rows or all packed. */
   const orPacked = async <Row>(run: Hex, rows: Row[]) => (rows.length > 0 ? rows : (await readPacked(db, run)).observations)
+  async function readAgreement(run: Hex) {
+    const row = await db.agreement.findUnique({ where: { runId: run } })
+    return row && (hasSet(row.agreement) ? row.agreement : (await readPacked(db, run)).agreement)
+  }
   return {
     advance,
     run,
@@ -198,11 +206,8 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       }))
       return all.filter(({ body }) => workers?.includes(body.worker) ?? true)
     },
-    async agreement(run) {
-      const row = await db.agreement.findUnique({ where: { runId: run } })
-      const whole = row && (hasSet(row.agreement) ? row.agreement : (await readPacked(db, run)).agreement)
-      return whole === null ? null : agreementSchema.parse(whole)
-    },
+    agreement: async (run) => agreementSchema.nullable().parse(await readAgreement(run)),
+    signedOutcome: async (run) => withOutcomeSchema.parse(await readAgreement(run))?.outcome,
     async attestations(run) {
       // A null row stands for the run’s pack, so that a run without one costs no second query.
       const found = await sql.ask<Pick<AttestationRow, 'worker' | 'slot' | 'digest' | 'signature'>>(

@@ -8,7 +8,7 @@ import { rosterOf } from '../../../simulator/roster'
 import { assertEqual, type Replay, termsIn, throwDifference, tryRecoverSigner } from './replay'
 
 /** Checks that the members are the operators that the owner signed, or the workers that were drawn. */
-export function checkCommittee({ evidence, isQueued }: Replay): string {
+export function checkCommittee({ evidence }: Replay): string {
   const { committee } = evidence
   const terms = termsIn(evidence)
   const operators = operatorsOf(terms)
@@ -16,7 +16,7 @@ export function checkCommittee({ evidence, isQueued }: Replay): string {
   const size = `n ${n}, f ${f}, q ${q}`
   if ('policy' in committee) {
     if (operators) throwDifference('The owner signed a list of operators, but the file has a drawn committee.')
-    const drawDetail = checkDraw(evidence, committee, terms, isQueued)
+    const drawDetail = checkDraw(evidence, committee, terms)
     if (!isSecondGeneration(evidence)) checkFirstGenerationTargets(evidence, terms)
     return `${size}, epoch ${committee.epoch}${drawDetail}`
   }
@@ -30,16 +30,16 @@ export function checkCommittee({ evidence, isQueued }: Replay): string {
 }
 
 /** Repeats the draw. Returns a phrase that says who signed its inputs, if anyone did. */
-function checkDraw({ deployment, run }: Evidence, committee: DrawnCommittee, terms: DeploymentTerms, isQueued: boolean): string {
-  // A queued run has the committee of the day on which it started.
-  const hasWaited = isQueued && committee.epoch > epochOf(run.dueMs) && committee.epoch <= epochOf(run.dueMs + OLDEST_DUE_MS)
+function checkDraw({ deployment, run }: Evidence, committee: DrawnCommittee, terms: DeploymentTerms): string {
+  // A queued run has the committee of the day on which it started. The check of the trigger allows that for no other run.
+  const hasWaited = committee.epoch > epochOf(run.dueMs) && committee.epoch <= epochOf(run.dueMs + OLDEST_DUE_MS)
   if (!hasWaited) assertEqual('committee.epoch', committee.epoch, epochOf(run.dueMs))
   assertEqual('committee.policy', committee.policy, terms.committee)
   const { epoch, randomness, policy, rosterSeed, rosterSize, draw } = committee
   const drawn = redrawCommittee(draw ?? { roster: null }, { randomness, deployment: deployment.id, epoch, policy }, () =>
     rosterOf(rosterSeed, rosterSize),
   )
-  const founders = 'founders' in deployment ? deployment.founders : undefined
+  const { founders } = deployment
   const drawDetail = draw
     ? `; roster and randomness signed by gatekeepers ${checkRosterSignatures(draw, committee, founders).join(', ')}`
     : ''

@@ -10,10 +10,12 @@ import type { Evidence } from '../../../protocol/record/evidence'
 import type { RunEnd } from '../../../protocol/record/statuses'
 import type { Bundle, BundleContent } from '../../../workflow/bundle/bundle'
 import type { Catalogue } from '../../../workflow/compile/resolve'
-import type { PastRules } from './past-rules'
 
 /** A mismatch between the evidence and its replay. */
 export class Difference extends Error {}
+
+/** A mismatch that members of other releases explain, however many members name this one. */
+export class OtherReleaseDifference extends Difference {}
 
 /** Stops the replay. @throws {Difference} */
 export const throwDifference = (message: string): never => {
@@ -48,11 +50,11 @@ export function termsIn({ deployment }: Evidence): DeploymentTerms {
 export interface Replay {
   evidence: Evidence
   catalogue: Catalogue
-  pastRules: readonly PastRules[]
-  /** The past releases whose rules a check needed. */
-  needed: Set<string>
+  /** The steps at which the replay has departed from what was signed. */
+  differing: Set<string>
   /** Step → its warning in the replay. */
   warnings: Map<string, string>
+  /** As it was signed, until the replay starts. It then has today’s bricks. */
   bundle: Bundle
   /** Whether the run may have waited in a queue. The check of its trigger sets it. */
   isQueued: boolean

@@ -43,7 +43,7 @@ const UNSENT = {
 const NAMES = 'The owner chose the names. Compare each address with the one that its operator has published.'
 const OMITTED = 'The installation chooses what the file includes, so a missing signature does not prove that an operator failed.'
 
-/** Summarises a replay whose checks have all passed, so every signature in it is known to be valid. */
+/** Summarises evidence whose signatures are all known to be valid. */
 export function summarizeSigners({ evidence, tail }: Replay, quoteLimits: readonly string[]): SignerSummary {
   const namedOperators = operatorsIn(evidence)
   const families = new Set(Object.values(evidence.targets).flatMap((targets) => targets.map(({ chain }) => familyOf(chain))))
@@ -52,9 +52,11 @@ export function summarizeSigners({ evidence, tail }: Replay, quoteLimits: readon
   )
   const chainLimits = [...[...families].map((family) => LIMITS[family](namedOperators ? 'operators' : 'workers')), ...unsent]
   if (!namedOperators) return { operators: [], limits: [SIMULATED, UNSIGNED_KEYS, ...chainLimits] }
-  const slots = [OUTCOME_SLOT, ...(tail?.reports.map(({ slot }) => slot) ?? [])]
+  // Only a replay shows that a signature over an outcome belongs to this run.
+  const slots = [...(tail ? [OUTCOME_SLOT] : []), ...evidence.reports.map(({ slot }) => slot)]
   const operators = namedOperators.map(({ name, address }): SignerSummary['operators'][number] => {
-    const hasSigned = slots.every((slot) => evidence.attestations.some((one) => one.worker === address && one.slot === slot))
+    const hasSigned =
+      slots.length > 0 && slots.every((slot) => evidence.attestations.some((one) => one.worker === address && one.slot === slot))
     const hasObserved = evidence.observations.some(({ observation }) => observation.body.worker === address)
     return { name, address, state: hasSigned ? 'signed' : hasObserved ? 'observed' : 'missing' }
   })

@@ -30,15 +30,14 @@ export const checkSubstrateTarget: TargetCheck = ({ at, target, signed: { chain,
 
 /** Returns the deployment’s account on a chain, or undefined if the run was prepared without one. */
 function checkAccount(evidence: Evidence, chain: string): DeploymentAccount | undefined {
-  if (!('accounts' in evidence)) return throwDifference(`${evidence.format} has no accounts.`)
   const { accounts, deployment, settlements } = evidence
-  const account = accounts[chain]
+  const account = accounts?.[chain]
   if (!account) {
     if (settlements.some((one) => one.chain === chain && one.status === 'final'))
       throwDifference(`The file states that a report is final on ${chain}, but it has no account there.`)
     return undefined
   }
-  if (!areKeysOf(account.founderKeys, deployment.founders))
+  if (!areKeysOf(account.founderKeys, deployment.founders ?? []))
     throwDifference(`accounts.${chain}.founderKeys are not the keys of the founders.`)
   assertEqual(`accounts.${chain}.address`, account.address, pureAddress(account, deployment.id))
   return account

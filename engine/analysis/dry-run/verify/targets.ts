@@ -29,7 +29,7 @@ const checkEvmTarget: TargetCheck = ({ at, target, signed, chainTerms, settlemen
   const group = isFeed && chainTerms.group ? groupAddress({ ...chainTerms, deployment: evidence.deployment.id }).toLowerCase() : null
   assertEqual(`${at}.group`, target.group ?? null, group)
   assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, isFeed && !group ? 1 : (chainTerms.deliveryMultiplier ?? 1))
-  // Format 4 admits version 0, which only Substrate targets have.
+  // Only Substrate targets have version 0.
   if (target.setVersion < 1) throwDifference(`${at}.setVersion is 0, but signer sets count from 1.`)
   const kind = answer
     ? ANSWER_RECEIVERS[answer.protocol]
@@ -76,7 +76,7 @@ export async function checkTargets(replay: Replay): Promise<string> {
       receivers.push((await LOAD_CHECK[family]())({ at, target, signed, chainTerms, settlement, requestContract }, evidence))
     }
   }
-  for (const chain of Object.keys('accounts' in evidence ? evidence.accounts : {}))
+  for (const chain of Object.keys(evidence.accounts ?? {}))
     if (familyOf(chain) !== 'substrate' || !Object.values(terms.targets).some((list) => list.some((target) => target.chain === chain)))
       throwDifference(`accounts.${chain} is not on a Substrate chain that the signed terms write to.`)
   if (receivers.length === 0) return 'none, as the workflow writes to no chain'

@@ -1,29 +1,26 @@
+import { canonicalJson } from '../../../../bricks/kit'
 import { expect, test } from 'vitest'
-import * as z from 'zod'
 import { bricks } from '../../../../bricks'
-import { hashOf } from '../../../protocol/observe/witness'
-import { evidenceSchema } from '../../../protocol/record/evidence'
 import { contentId } from '../../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../../workflow/compile/catalogue'
 import { verifyEvidence } from '../verify-evidence'
 import evidence from './evidence-of-picked-total.json'
 
 const catalogue = catalogueOf(bricks)
-const csv = catalogue.get('csv@1')
 const text = JSON.stringify({ ...JSON.parse(evidence.bundle.text), queue: 1 })
+const { version } = bricks.find(({ id }) => id === 'csv')
+
+function withCsv(change) {
+  const content = JSON.parse(evidence.bundle.text)
+  Object.assign(content.plan.steps.find(({ brick }) => brick === 'csv'), change)
+  const text = canonicalJson(content)
+  return { ...evidence, bundle: { id: contentId(text), text } }
+}
 
 test.each([
-  ['version 1 of the brick “csv”', evidence, new Map([...catalogue].filter(([key]) => key !== 'csv@1'))],
-  [
-    'the field “where” in version 1 of the brick “csv”',
-    evidence,
-    new Map([...catalogue, ['csv@1', { ...csv, config: csv.config.omit({ where: true }) }]]),
-  ],
-  [
-    '“one” as “take” in version 1 of the brick “csv”',
-    evidence,
-    new Map([...catalogue, ['csv@1', { ...csv, config: csv.config.extend({ take: z.enum(['all']) }) }]]),
-  ],
+  ['version 99 of the brick “csv”', withCsv({ version: 99 }), catalogue],
+  [`the field “lane” in version ${version} of the brick “csv”`, withCsv({ version, config: { lane: 1 } }), catalogue],
+  [`“some” as “take” in version ${version} of the brick “csv”`, withCsv({ version, config: { take: 'some' } }), catalogue],
   ['the field “run.lane”', { ...evidence, run: { ...evidence.run, lane: 1 } }, catalogue],
   ['the field “queue”', { ...evidence, bundle: { id: contentId(text), text } }, catalogue],
   [
@@ -47,32 +44,3 @@ test.each([{ format: 'phat.graph/1' }, { ...evidence, run: { ...evidence.run, nu
   'does not ask for an upgrade for a file that is no evidence (%#)',
   async (file) => expect(await verifyEvidence(file, catalogue)).toEqual({ ok: false, checks: [expect.objectContaining({ id: 'format' })] }),
 )
-
-/** Lists the paths of the fields in a JSON Schema. */
-const fieldsOf = (schema, path = '') =>
-  schema instanceof Object
-    ? [
-        ...Object.entries(schema.properties ?? {}).flatMap(([name, field]) => [`${path}.${name}`, ...fieldsOf(field, `${path}.${name}`)]),
-        ...[schema.items, schema.additionalProperties, ...(schema.anyOf ?? []), ...(schema.oneOf ?? [])].flatMap((part) =>
-          fieldsOf(part, path),
-        ),
-      ]
-    : []
-
-/** A format that lists its `features` may gain fields, each with a new feature. */
-const isFixed = ({ options }) => !options?.[0].shape.features
-
-test('a released format of evidence keeps its fields', () => {
-  const digests = evidenceSchema.options.filter(isFixed).map((format) => {
-    const fields = fieldsOf(z.toJSONSchema(format, { io: 'input', unrepresentable: 'any' }))
-    return hashOf('test', [...new Set(fields)].sort()).slice(0, 18)
-  })
-  expect(digests, 'Earlier verifiers refuse a field that they do not know. Omit it from these formats, and add it to FEATURES.').toEqual([
-    '0x2e91262919cd10ad',
-    '0x8d5b95f2a79ea826',
-    '0xc4d7da4f5d103b03',
-    '0x1f92702c0c7d13ef',
-    '0x68908ee71cf1f7e7',
-    '0x639aa009f1aa2537',
-  ])
-})

@@ -4,7 +4,7 @@ import { type Replay, throwDifference } from './replay'
 
 /** Lists what the file states about the steps after writes. No signature covers it, so only its fit with the signed reports is checked. */
 export function checkUnsigned({ evidence, bundle }: Replay): string {
-  const stated = ('unsigned' in evidence && evidence.unsigned?.writes) || []
+  const stated = evidence.unsigned?.writes ?? []
   // A write without a report can only have reported unpaid work.
   const idle = stated.filter(
     ({ node, result }) =>

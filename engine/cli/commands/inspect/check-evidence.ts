@@ -6,7 +6,7 @@ import { addressOf } from '../../../protocol/deploy/owner-key'
 import { quorumOf } from '../../../protocol/deploy/quorum'
 import { termsHash } from '../../../protocol/deploy/terms'
 import type { Evidence } from '../../../protocol/record/evidence'
-import { cardsIn, operatorsIn } from '../../../protocol/record/evidence-members'
+import { cardsIn, isSignedByQuorum, operatorsIn } from '../../../protocol/record/evidence-members'
 import { forwarderAddress } from '../../../protocol/settle/addresses'
 import { signersHash } from '../../../protocol/settle/signers'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
@@ -119,11 +119,10 @@ async function checkCommittee(
   const fail = (detail: string) => check('chain_committee', false, detail)
   const members = membersOf(evidence)
   const { q, n } = quorumOf(members.length)
-  // The evidence of a failed run is valid without signatures, and anyone can list a committee’s addresses in one.
-  if (
-    !tail ||
-    members.filter((member) => evidence.attestations.some(({ worker, slot }) => worker === member && slot === OUTCOME_SLOT)).length < q
-  )
+  // The evidence of a failed run is valid without signatures, and anyone can list a committee’s addresses in one. Without a replay, only a
+  // report ties signatures to this run.
+  const slots = tail ? [OUTCOME_SLOT] : evidence.reports.map(({ slot }) => slot)
+  if (!slots.some((slot) => isSignedByQuorum(evidence, slot)))
     return fail('No quorum signed this run. Use the evidence of a run that succeeded.')
   if (!current) return fail(`The deployment has no committee on ${chain}.`)
   if (!earlier) return fail(`The committee on ${chain} was replaced so often that it is unknown whether earlier ones can still write.`)

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { isAddress } from 'viem'
 import { type Command, EXIT, onlyFile, UsageError } from '../../command'
+import { checkLine } from '../../outcome/check-line'
 import { readPlain } from '../../read-graph'
 import { oneLine } from '../../terminal/safe-console'
 import { type Hints, lower, withChainReader } from './chain-reader'
@@ -28,7 +29,8 @@ Shows whom you trust if you read a feed on an EVM chain: whether its code is a r
 
 Exit 0: a known committee writes the feed or, with --expect, nothing has changed. There may be warnings.
 1: the address is not a feed, no committee writes it, the evidence does not match, or something has changed.
-3: the answer is unknown, for example because the node has pruned its history, or a file cannot be read.`,
+3: the answer is unknown, for example because the node has pruned its history, or a file cannot be read.
+5: nothing differs, but the evidence is signed, and was not replayed. See “phat verify”.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const typed = onlyFile(positionals, 'feed address')
@@ -37,7 +39,7 @@ Exit 0: a known committee writes the feed or, with --expect, nothing has changed
     const address = lower(typed)
     const expected = values.expect === undefined ? undefined : await readExpected(values.expect, values.evidence !== undefined)
     const verified = values.evidence === undefined ? undefined : await verifyFile(values.evidence)
-    const replay = verified?.replay
+    const replay = verified?.signed
     const [found, compared] = await withChainReader(values.rpc, mergeHints(replay && hintsIn(replay.evidence), expected), (reader) =>
       Promise.all([inspectFeed(reader, address), replay && checkEvidence(reader, replay, address)]),
     )
@@ -45,13 +47,15 @@ Exit 0: a known committee writes the feed or, with --expect, nothing has changed
     // A feed’s address fixes the controller in its terms. After a move to another controller, no evidence could pass that check again.
     const moved = compared?.checks.find(({ id, ok }) => id === 'chain_controller' && !ok)
     const checks = [...(verified?.checks.filter(({ ok }) => !ok) ?? []), ...(compared?.checks.filter((check) => check !== moved) ?? [])]
-    const isMatch = checks.every(({ ok }) => ok)
+    const unreplayed = verified?.notReplayed && verified.checks.at(-1)
+    const isMatch = checks.every((check) => check.ok || check === unreplayed)
     const inspection = { ...found, terms: replay && found.feed && isMatch ? signedTermsOf(replay.evidence) : null }
     const changes = expected && findChanges(expected, inspection)
     const judgement = judge(inspection)
     const warnings = [...new Set(warningsOf(inspection, Date.now())), ...(moved ? [moved.detail] : [])]
     const limits = limitsOf(inspection)
-    const exit = !isMatch || changes?.length ? EXIT.different : exitOf(judgement, expected !== undefined)
+    const feedExit = !isMatch || changes?.length ? EXIT.different : exitOf(judgement, expected !== undefined)
+    const exit = feedExit === EXIT.ok && unreplayed ? EXIT.notReplayed : feedExit
 
     const lines = [
       ...[judgement.summary, ''],
@@ -59,11 +63,20 @@ Exit 0: a known committee writes the feed or, with --expect, nothing has changed
       '',
       ...warnings.map((warning) => `warn  ${warning}`),
       ...limits.map((limit) => `note  ${limit}`),
-      ...checks.map(({ ok, title, detail }) => `${ok ? 'ok  ' : 'DIFF'}  ${title}: ${detail}`),
+      ...checks.map((check) => checkLine(check, check === unreplayed)),
       ...(changes ?? []).map((change) => `DIFF  ${change}`),
       ...(expected && exit === EXIT.ok ? [`ok    Whom you trust is the same as at block ${expected.block.number}.`] : []),
     ]
-    const result = { ok: exit === EXIT.ok, ...judgement, ...inspection, checks, changes, warnings, limits }
+    const result = {
+      ok: exit === EXIT.ok,
+      ...judgement,
+      ...inspection,
+      checks,
+      changes,
+      warnings,
+      limits,
+      notReplayed: verified?.notReplayed,
+    }
     console.log(values.json ? JSON.stringify(result, null, 2) : lines.map(oneLine).join('\n').trimEnd())
     return exit
   },

@@ -6,7 +6,7 @@ import { ANCHOR_ADDRESS } from '../../../contracts/addresses.gen'
 import { chainNumber } from '../../../protocol/attest/families'
 import { equivocationIn, type Statement } from '../../../protocol/offences/equivocation'
 import { isOffence, offenceSchema } from '../../../protocol/offences/offence-file'
-import { substrateEvidenceSchema } from '../../../protocol/record/evidence'
+import { evidenceSchema } from '../../../protocol/record/evidence'
 import type { SignedReport } from '../../../protocol/settle/pool'
 
 type ReportStatement = Extract<Statement, { of: 'report' }>
@@ -18,7 +18,7 @@ export interface DoubleSigning {
 }
 
 /** The parts of an evidence file that prove a signature. The rest need not be valid: a forged run’s evidence would not verify. */
-const signedReportsSchema = z.object(substrateEvidenceSchema.shape).pick({ reports: true, attestations: true })
+const signedReportsSchema = z.object(evidenceSchema.shape).pick({ reports: true, attestations: true })
 
 const noProof = (message: string): Fault =>
   new Fault('no_equivocation', message, {

@@ -101,7 +101,7 @@ test('a success is announced only once it is final, also after a reorg, and evid
 
   const evidence = await engine.api().getEvidence(run)
   const effects = ['good', 'reply'].map((node) => ({ node, status: 'done' }))
-  expect(evidence).toMatchObject({ features: ['steps-after-writes'], unsigned: { writes: [{ result: { transaction }, effects }] } })
+  expect(evidence).toMatchObject({ unsigned: { writes: [{ result: { transaction }, effects }] } })
   const { catalogue } = engine.deps()
   const { ok, checks } = await verifyEvidence(evidence, catalogue)
   expect([ok, checks.at(-2)]).toMatchObject([
@@ -351,7 +351,7 @@ test('a call whose slot a lost report has used with other values announces a fai
   await settle()
   await expect(retry({ unpaid: true })).rejects.toMatchObject({ code: 'retry_refused' })
   expect([await paid(), await items(), await verify(again.run)]).toMatchObject([[101, 102, 103], [], { ok: true }])
-  expect((await engine.api().getEvidence(again.run)).features).toContain('unpaid-calls')
+  expect((await engine.api().getEvidence(again.run)).run.act?.act).toHaveProperty('unpaid')
 })
 
 test('neither a step that fails after the write nor a repeat of a lost run with other values announces anything, and each opens an item', async () => {

@@ -100,6 +100,7 @@ export async function loadSlotResults(
       }
     if (review?.status === 'deferred') return { report, settlement, state: 'pending' }
     if (review?.status === 'not_due') return { report, settlement, state: 'not_due' }
+    if (report.isLost) return { report, settlement, state: 'failed', failure: lostReportFailure(report) }
     if (failure) return { report, settlement, state: 'failed', failure }
     return { report, settlement, state: isExpired ? 'expired' : 'unsent' }
   }
@@ -108,6 +109,16 @@ export async function loadSlotResults(
     return { ...resultOf(slot, review), ...(review && { review }) }
   })
 }
+
+const lostReportFailure = ({ slot, chain, receiver }: SlotReport): FailedDelivery => ({
+  slot,
+  chain,
+  receiver,
+  sent: false,
+  code: 'report_changed',
+  message: `The report for ${receiver} was signed before an upgrade, and not sent. Today’s bricks compute another one, which its signatures do not cover.`,
+  remedy: 'Once the report has expired, check that its receiver has not got it. Then do this work another way, and dismiss the item.',
+})
 
 function describeSkippedReport({ hash, receiver, isAnswered, isRelayed }: RunEventData<'settlement.skipped'>, wasSent: boolean): string {
   if (isRelayed) return `The report for ${receiver} was delivered by ${hash ? `transaction ${hash}` : 'another transaction'}.`

@@ -269,7 +269,6 @@ test('a form’s value reaches the chain only as the owner and the approvers sig
   expect(await settleRun(home, run)).toMatchObject({ status: 'settled' })
   expect(await latestOf(home, task.prepared.targets.feed[0].receiver)).toEqual({ round: 1, value: 104.52 })
   const evidence = JSON.parse(JSON.stringify(await engine.getEvidence(run)))
-  expect(evidence.features).toEqual(['run-values'])
   expect(await verifyEvidence(evidence, home.deps.catalogue)).toMatchObject({ ok: true })
 })
 

@@ -176,7 +176,7 @@ test('two approvers replace the owner after the thief’s last possible pause, a
 
   const evidence = await engine.getEvidence(await expectNextCount(home, heir))
   const failedChecks = async (file) => (await verifyEvidence(file, catalogueOf(bricks))).checks.filter(({ ok }) => !ok)
-  expect([evidence.format, await failedChecks(evidence)]).toEqual(['phat.evidence/7', []])
+  expect([evidence.format, await failedChecks(evidence)]).toEqual(['phat.evidence/8', []])
   const { approvals: _, ...unapproved } = evidence.run.act
   expect(await failedChecks(sealEvidence({ ...evidence, run: { ...evidence.run, act: unapproved } }))).not.toEqual([])
 })

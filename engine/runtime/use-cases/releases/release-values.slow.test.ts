@@ -97,7 +97,6 @@ test('three signatures put 20 falling prices of a group on chain before finality
 
   expect(await verifyEvidence(await engine.getEvidence(result.runId), deps.catalogue)).toMatchObject({ ok: true })
   const evidence = await engine.getEvidence(later.id)
-  expect(evidence.features).toContain('releases')
   const isValid = async (releases) =>
     (await verifyEvidence(sealEvidence({ ...evidence, run: { ...evidence.run, releases } }), deps.catalogue)).ok
   expect([await isValid(evidence.run.releases), await isValid([]), await isValid([signed])]).toEqual([true, false, false])

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { runIdOf } from '../../../protocol/observe/witness'
 import { catalogue, INSTANCE, NOW_MS } from '../../../runtime/member/fake-deps.fixture'
 import { OWNER, payoutBundle, RECEIVER, signAct } from '../../../runtime/member/task.fixture'
-import { checkTrigger } from './signed'
+import { checkActsOfRun } from './signed'
+import { checkTrigger } from './trigger'
 
 const deployment = { id: pad('0x01'), owner: OWNER }
 const paydayMs = NOW_MS - 86_400_000
@@ -21,10 +22,12 @@ const act = {
   paydayMs,
 }
 
-function check(change) {
+async function check(change) {
   const triggerKey = `${missedKey}:retry1`
   const run = { id: runIdOf(deployment.id, triggerKey), triggerKey, dueMs: NOW_MS, input: { scheduledAtMs: paydayMs }, act: signAct(act) }
-  return checkTrigger({ evidence: { deployment, run: { ...run, ...change } }, bundle: payoutBundle, catalogue })
+  const replay = { evidence: { deployment, committee: {}, run: { ...run, ...change } }, bundle: payoutBundle, catalogue }
+  await checkActsOfRun(replay)
+  return checkTrigger(replay)
 }
 
 test('a late run is verified as the payday that its owner has named', async () => {
