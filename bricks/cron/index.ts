@@ -1,6 +1,5 @@
 import * as z from 'zod'
 import { defineBrick, Fault } from '../kit'
-import { hostsDiffer } from '../kit/standards/older-hosts'
 import { describeChangedRules, findZone } from '../kit/standards/time-zones'
 import { asWarning } from '../kit/warning'
 import { checkSchedule } from './check'
@@ -52,8 +51,6 @@ export default defineBrick({
       })
     const changed = describeChangedRules(timeZone, parsed.data.scheduledAtMs)
     if (changed) explain(asWarning(changed))
-    // Node.js 20 did not accept an offset as a zone.
-    if (/^[-+−]/.test(timeZone)) explain(hostsDiffer(`The time zone “${timeZone}”`))
     return { run: true, scheduled: parsed.data.scheduledAtMs }
   },
 })

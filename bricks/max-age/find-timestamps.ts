@@ -13,7 +13,6 @@ export function findTimestamps(
   time: Value | undefined,
   config: MaxAgeConfig,
   explain: (reason: string) => void,
-  read: typeof readTimestamp,
 ): Timestamp[] {
   const [found, where] = locate(value, time, config.path)
   const items = flatten(found)
@@ -23,8 +22,8 @@ export function findTimestamps(
   const order = otherOrder === undefined ? shownOrder : undefined
   const timestamps = items.map((item) => {
     if (item === null || item === '') throw missingFault(where)
-    const timestamp = isPrice(item) ? readTimestamp(item.timeMs, 'ms') : read(item, config.format, order)
-    if (!timestamp) throw unreadableFault(isPrice(item) ? item.timeMs : item, where, config, read)
+    const timestamp = isPrice(item) ? readTimestamp(item.timeMs, 'ms') : readTimestamp(item, config.format, order)
+    if (!timestamp) throw unreadableFault(isPrice(item) ? item.timeMs : item, where, config)
     return timestamp
   })
   const advice = config.dateOrder ? undefined : dateOrderAdvice(texts)
@@ -51,10 +50,10 @@ const missingFault = (where: string): Fault =>
   })
 
 /** The code and message are released, so only the remedy and the fixes can say that the order of a date is the problem. */
-function unreadableFault(found: Json, where: string, config: MaxAgeConfig, read: typeof readTimestamp): Fault {
+function unreadableFault(found: Json, where: string, config: MaxAgeConfig): Fault {
   const literal = typeof found === 'boolean' ? String(found) : decimalLiteral(found)
   const subject = literal === undefined ? 'The object' : `“${literal.slice(0, 60)}”`
-  const fitsOtherFormat = read(found, 'auto', config.dateOrder) !== undefined
+  const fitsOtherFormat = readTimestamp(found, 'auto', config.dateOrder) !== undefined
   return new Fault(
     'timestamp_unreadable',
     `${subject} ${where} is not a timestamp${fitsOtherFormat ? ` in the format “${config.format}”` : ''}.`,

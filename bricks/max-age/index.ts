@@ -1,6 +1,5 @@
-import { defineBrick, type ExecuteContext, formatDuration, formatType, hadRule, orMissing } from '../kit'
+import { defineBrick, type ExecuteContext, formatDuration, formatType, orMissing } from '../kit'
 import { assertFresh } from '../kit/time/assert-fresh'
-import { readTimestamp, readTimestampWithoutRegionalDates } from '../kit/time/timestamp'
 import { checkTimeSource } from './check'
 import { type MaxAgeConfig, maxAgeConfig } from './config'
 import { findTimestamps } from './find-timestamps'
@@ -57,18 +56,13 @@ export default defineBrick({
       remedy: 'Clear the path, or remove the wire.',
     },
   },
-  execute: (context) => checkAge(context, readTimestamp),
-  asReleased: (release) =>
-    hadRule(release, 'regionalDates') ? undefined : { execute: (context) => checkAge(context, readTimestampWithoutRegionalDates) },
+  execute: checkAge,
 })
 
-function checkAge(
-  { config, inputs: { value = null, time }, nowMs, explain }: ExecuteContext<MaxAgeConfig, never>,
-  read: typeof readTimestamp,
-) {
+function checkAge({ config, inputs: { value = null, time }, nowMs, explain }: ExecuteContext<MaxAgeConfig, never>) {
   // An optional price that is absent has no age, and stays absent.
   if (value === null && time === undefined && config.path === '') return { value }
-  const timestamps = findTimestamps(value, time, config, explain, read)
+  const timestamps = findTimestamps(value, time, config, explain)
   for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs, 'convert it with a Time brick')
   if (timestamps.some(({ kind }) => kind === 'local')) explain('The timestamp has no time zone and is read as UTC.')
   return { value }

@@ -125,7 +125,7 @@ test('a run is checked by the browser, and one altered byte of a reply shows', a
   })
 
   for (const name of ['made-on-node-20', 'made-on-node-26', 'domain-and-dots-on-node-20'])
-    await test.step(`the evidence ${name} replays`, async () => {
+    await test.step(`the evidence ${name} does not fail`, async () => {
       await serve(
         reply,
         await readFile(new URL(`../../engine/analysis/dry-run/verify/host-evidence/${name}.json`, import.meta.url), 'utf8'),

@@ -1,6 +1,6 @@
-import type { Evidence } from '@/engine/core'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import type { Evidence } from '@/engine/core'
 import { readPreviousRelease, readReleases, recordingsIn } from '../../scripts/release/release-list.mjs'
 
 /** A JSON file of a release; who asks for it knows its shape. */
@@ -26,4 +26,5 @@ export const recordingsWith = (file: string) =>
     .map((folder) => ({ name: path.relative(import.meta.dirname, folder), folder }))
 
 /** Returns evidence without its format’s header and its hash, which is all that may differ when a later release exports a run again. */
-export const contentOfEvidence = ({ format: _format, base: _base, features: _features, contentHash: _hash, ...content }: Evidence) => content
+export const contentOfEvidence = ({ format: _format, base: _base, features: _features, contentHash: _hash, ...content }: Evidence) =>
+  content

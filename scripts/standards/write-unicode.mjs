@@ -1,5 +1,5 @@
 // Writes the Unicode tables of the bricks, from a Node.js with Unicode 15.1 (22.12) and one with 17.0 (24.16). The tables are part of the
-// results of released brick versions, so this only serves to reproduce them.
+// results of bricks, so this only serves to reproduce them.
 // Usage: node scripts/standards/write-unicode.mjs OLDER_NODE PINNED_NODE
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -37,7 +37,6 @@ writeFileSync(
   'bricks/kit/standards/unicode/tables.gen.ts',
   `// Written by scripts/standards/write-unicode.mjs from the Unicode Character Database (© Unicode, Inc., Unicode-3.0 licence). Do not edit.
 export const CLASSES_17: Readonly<Record<string, string>> = ${JSON.stringify(pinned.classes)}
-export const CLASSES_15: Readonly<Record<string, string>> = ${JSON.stringify(older.classes)}
 export const ASSIGNED_15 = '${older.assigned}'
 export const CASE_PAIRS_SINCE_15 = ${added('pairs')}
 export const DECOMPOSITIONS_SINCE_15 = ${added('composed')}

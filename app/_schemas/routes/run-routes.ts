@@ -124,7 +124,7 @@ export const runStreams = {
   }),
   runEvidence: defineStream('GET', 'runs/{id}/evidence', {
     tag: 'Runs',
-    summary: 'Downloads a run’s evidence, which is all that a replay needs. Its format is one of phat.evidence/1 to phat.evidence/8.',
+    summary: 'Downloads a run’s evidence, which is all that a replay needs. Its format is phat.evidence/8.',
     type: 'application/json',
     access: { ...allow.run.guests, hasReplies: true },
     handler: 'downloadEvidence',

@@ -23,14 +23,14 @@ const CALENDAR_FORMATS = [
 
 /**
  * Reads the notations that standards define: ISO 8601, HTTP and email dates, and asctime. None of them depends on a date order. A year
- * of two digits is in the 1900s from `pivotYear` on.
+ * of two digits is in the 1900s from 70 on.
  */
-export function readStandardText(text: string, pivotYear = 70): { timeMs: number; kind: 'instant' | 'local' | 'day' } | undefined {
+export function readStandardText(text: string): { timeMs: number; kind: 'instant' | 'local' | 'day' } | undefined {
   const parts = CALENDAR_FORMATS.map((format) => format.exec(text)?.groups).find((groups) => groups !== undefined)
   if (!parts) return undefined
   const { year = '', month = '', day, hour, minute, second, fraction = '', utc, sign, zoneHours, zoneMinutes } = parts
   const monthNumber = /\d/.test(month) ? month : String(MONTHS.indexOf(month.toLowerCase()) + 1)
-  const date = `${year.padStart(4, Number(year) < pivotYear ? '20' : '19')}-${pad(monthNumber)}-${pad(day)}`
+  const date = `${year.padStart(4, Number(year) < 70 ? '20' : '19')}-${pad(monthNumber)}-${pad(day)}`
   const time = `${pad(hour)}:${pad(minute)}:${pad(second)}.${fraction.slice(0, 3).padEnd(3, '0')}`
   const timeMs = parseCalendar(`${date}T${time}${sign === undefined ? 'Z' : `${sign}${zoneHours}:${pad(zoneMinutes)}`}`)
   if (Number.isNaN(timeMs)) return undefined

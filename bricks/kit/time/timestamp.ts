@@ -70,14 +70,6 @@ export function readStandardTimestamp(value: Json): Timestamp | undefined {
   return text === undefined || text.length > 64 ? undefined : (readUnixTime(text, UNIX_UNITS) ?? readStandardText(text))
 }
 
-/** Reads a timestamp as the releases without regional dates did: only Unix times and standard notations, with 99 as the year 2099. */
-export function readTimestampWithoutRegionalDates(value: Json, format: TimestampFormat = 'auto'): Timestamp | undefined {
-  const text = decimalLiteral(value)?.trim()
-  if (text === undefined || text.length > 64 || format === 'period') return undefined
-  if (format !== 'auto' && format !== 'date') return readUnixTime(text, [format])
-  return (format === 'auto' ? readUnixTime(text, UNIX_UNITS) : undefined) ?? readStandardText(text, 100)
-}
-
 /**
  * Returns the orders under which all texts are dates. A text that does not depend on the order, such as 2026-11-20, allows all three.
  *

@@ -3,7 +3,6 @@ import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'n
 import { Fault, type HttpRequest } from '../../../bricks/kit'
 import { declaredXmlEncoding } from '../../../bricks/kit/http/xml-declaration'
 import { decodeText } from '../../../bricks/kit/standards/encoding/decode-text'
-import { charsetOf } from '../../../bricks/kit/standards/encoding/older-decoders'
 import type { SentRequest } from './send-request'
 
 type Decoding = Pick<HttpRequest, 'readXmlDeclaration' | 'readMetaCharset'>
@@ -123,3 +122,6 @@ const tooLarge = (maxBytes: number): Fault =>
   new Fault('http_too_large', `The response is larger than ${maxBytes.toLocaleString('en-US')} bytes.`, {
     remedy: 'Request less, for example with a query, or raise “Max response size” if the brick has that setting.',
   })
+
+/** Returns the charset that a Content-Type header names. */
+const charsetOf = (contentType = ''): string | undefined => /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1]

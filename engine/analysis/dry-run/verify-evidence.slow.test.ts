@@ -92,7 +92,11 @@ describe('verifyEvidence', async () => {
       /^owner: /,
     ],
     ['a member’s stake', (e) => void Object.assign(e.committee.members[0] ?? {}, { stakePha: 7 }), /^committee: committee\.members/],
-    ['a target', (e) => void Object.assign(e.targets.write?.[0] ?? {}, { anchor: `0x${'1'.repeat(40)}` }), /^attestations: reports\.0 matches no target/],
+    [
+      'a target',
+      (e) => void Object.assign(e.targets.write?.[0] ?? {}, { anchor: `0x${'1'.repeat(40)}` }),
+      /^attestations: reports\.0 matches no target/,
+    ],
     ['the agreed value', (e) => void Object.assign(e.agreement?.values.agree ?? {}, { value: '1' }), /^agreement: agreement\.values/],
     ['the payload', (e) => void Object.assign(e.reports[0] ?? {}, { payload: '0x00' }), /^attestations: The hash of reports\.0\.payload/],
     [

@@ -10,11 +10,11 @@ import { sampleAct } from '../deploy/sample-act.fixture'
 import { knownInputs, withOverrides } from '../evaluate/staging'
 import { stateHash as hashState } from '../observe/witness'
 import { encodeFeedWrite } from '../settle/encode'
-import { recoverSignedOutcome, withSignedOutcome } from './signed-outcome'
-import { storedOutcomeSchema, toStoredOutcome } from './stored-outcome'
 import { effectsHash, evaluateTail, outcomeDigestOf } from './evaluate-tail'
 import { digestOfReport, withDecimalStrings } from './families'
 import { bundleOfRun } from './retry'
+import { recoverSignedOutcome, withSignedOutcome } from './signed-outcome'
+import { storedOutcomeSchema, toStoredOutcome } from './stored-outcome'
 
 const id = (byte) => `0x${byte.repeat(32)}`
 const NOW = 1_800_000_000_000
@@ -225,7 +225,11 @@ describe('an outcome that today’s bricks compute differently', () => {
     const signed = await evaluateTail(inputOf(['limit', 'limited'], '7'))
     const stored = storedOutcomeSchema.parse(JSON.parse(JSON.stringify(toStoredOutcome(signed))))
     const { reports, state, outcomeDigest } = signed
-    expect(withSignedOutcome(await evaluateTail(inputOf(['limit', 'limited'], '8')), stored)).toMatchObject({ reports, state, outcomeDigest })
+    expect(withSignedOutcome(await evaluateTail(inputOf(['limit', 'limited'], '8')), stored)).toMatchObject({
+      reports,
+      state,
+      outcomeDigest,
+    })
     expect(withSignedOutcome(signed, stored)).toBe(signed)
   })
 
@@ -240,7 +244,9 @@ describe('an outcome that today’s bricks compute differently', () => {
 
   test('marks an unsent report as lost, instead of taking today’s', async () => {
     const { signed, outcome } = await recover({ isSent: false })
-    expect(outcome.reports).toMatchObject(signed.reports.map(({ slot, node, digest }) => ({ slot, node, digest, payload: '0x', isLost: true })))
+    expect(outcome.reports).toMatchObject(
+      signed.reports.map(({ slot, node, digest }) => ({ slot, node, digest, payload: '0x', isLost: true })),
+    )
   })
 
   test('keeps no state that was not signed', async () => {

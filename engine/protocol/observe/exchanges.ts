@@ -1,6 +1,5 @@
 import { canonicalJson, Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
 import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../../../bricks/kit/http/paging-headers'
-import { withOlderDomain } from '../../../bricks/kit/standards/url/older-urls'
 import { tryParseUrl } from '../../../bricks/kit/standards/url/url'
 import type { Exchange } from './observation'
 
@@ -19,8 +18,7 @@ function recordedHeaders(headers: Record<string, string>, { keepPagingHeaders }:
 const keyOf = ({ method, url, headers, body }: Exchange['request']): string => canonicalJson({ method, url, headers, body: body ?? null })
 
 /** Releases up to 0.3.0 recorded a URL as their version of Node.js wrote it, such as `^` for `%5E`. Parsing it again gives today’s form. */
-const canonicalKeyOf = (request: Exchange['request']): string =>
-  keyOf({ ...request, url: tryParseUrl(withOlderDomain(request.url))?.href ?? request.url })
+const canonicalKeyOf = (request: Exchange['request']): string => keyOf({ ...request, url: tryParseUrl(request.url)?.href ?? request.url })
 
 const toRecordedRequest = ({ method, url, headers, body }: HttpRequest): Exchange['request'] => ({
   method,

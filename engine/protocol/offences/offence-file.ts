@@ -31,7 +31,7 @@ const withContentHash = (file: OffenceFile): OffenceFile => ({ ...file, contentH
 const unhashedHeader = { format: OFFENCE_FORMAT, contentHash: `0x${'00'.repeat(32)}` } as const
 
 /** The file that proves wrong work. */
-export const wrongWorkFile = ({ kind, worker }: WrongWork, evidence: Evidence): OffenceFile =>
+export const wrongWorkFile = ({ kind, worker }: Pick<WrongWork, 'kind' | 'worker'>, evidence: Evidence): OffenceFile =>
   withContentHash({ ...unhashedHeader, kind, worker, evidence })
 
 /** The file that proves that a worker signed twice. @throws {Fault} `no_equivocation` when the statements convict nobody. */

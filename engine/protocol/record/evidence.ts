@@ -1,4 +1,3 @@
-import { FEATURES } from '../deploy/features'
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
 import { dueRowsSchema } from '../agree/due-rows'
@@ -25,6 +24,7 @@ import {
   signedActSchema,
   signedReleasesSchema,
 } from '../deploy/act'
+import { FEATURES } from '../deploy/features'
 import { evidenceEnclaveSchema } from '../enclave/claim'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
 import { hashOf } from '../observe/witness'

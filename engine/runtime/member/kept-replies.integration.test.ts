@@ -1,7 +1,7 @@
-import { OWN_RELEASE } from '../../protocol/observe/release-mark'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MemberTask } from '../../interfaces'
+import { OWN_RELEASE } from '../../protocol/observe/release-mark'
 import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { tasksOf } from './drive.fixture'
@@ -31,7 +31,8 @@ async function askedBy(tasks: readonly MemberTask[]): Promise<number> {
   const { source } = coordinator.installation
   const before = source.asked.length
   const seen = await Promise.all(tasks.map((task) => coordinator.members.observe(task)))
-  for (const { exchanges } of seen) expect(exchanges).toMatchObject([{ reply: { status: 200 } }, { request: { url: `release:${OWN_RELEASE}` } }])
+  for (const { exchanges } of seen)
+    expect(exchanges).toMatchObject([{ reply: { status: 200 } }, { request: { url: `release:${OWN_RELEASE}` } }])
   return source.asked.length - before
 }
 

@@ -1,4 +1,3 @@
-import { RUN_FEATURES } from '../../protocol/deploy/features'
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { hasSubstrateTarget } from '../../../bricks/kit/chains/chain-id'
@@ -6,6 +5,7 @@ import type { Prepared, RunRecord } from '../../interfaces'
 import { awaitedWrites } from '../../protocol/attest/after-write'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
+import { RUN_FEATURES } from '../../protocol/deploy/features'
 import { committeePolicyOf, operatorsOf } from '../../protocol/deploy/terms'
 import type { RunEvent } from '../../protocol/record/events'
 import {

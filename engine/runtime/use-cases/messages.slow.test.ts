@@ -42,7 +42,9 @@ test('a signed message is verified by every worker and written, once however oft
   const altered = { ...evidence, run: { ...evidence.run, input: { ...evidence.run.input, body: '{"price":"9999"}' } } }
   expect(await verifyEvidence(altered, catalogue)).toMatchObject({
     ok: false,
-    checks: expect.arrayContaining([{ id: 'observations', ok: false, title: expect.any(String), detail: expect.stringContaining('run.input') }]),
+    checks: expect.arrayContaining([
+      { id: 'observations', ok: false, title: expect.any(String), detail: expect.stringContaining('run.input') },
+    ]),
   })
 })
 

@@ -22,6 +22,8 @@ export async function proveOffence(deps: CaseDeps, run: Hex, worker: number, lev
   }
   const evidence = await buildEvidence(deps, run)
   const address = cardsIn(evidence).find(({ index }) => index === worker)?.address
+  // The record may be an earlier release’s, which alone can judge the file.
+  if (address && (await deps.store.wasDisproved(run, worker))) return wrongWorkFile({ kind: 'disproved', worker: address }, evidence)
   const strike = (await judgeEvidence(evidence, deps.catalogue)).find((one) => one.level === 3 && one.worker === address)
   if (strike?.level !== 3) throw unknown
   return wrongWorkFile(strike, evidence)

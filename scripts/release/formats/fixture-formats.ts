@@ -1,7 +1,7 @@
-import { EXIT } from '../../../engine/cli/command'
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
+import { EXIT } from '../../../engine/cli/command'
 import { main } from '../../../engine/cli/main'
 import { parseGraph } from '../../../engine/core'
 import { featuresOfTerms } from '../../../engine/protocol/deploy/features'

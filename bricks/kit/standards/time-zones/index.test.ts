@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
 import { offsetAt } from '../../time/zone-offset'
-import { underHost } from '../older-hosts'
 import { withStepWarnings } from '../step-warnings'
 import { findZone } from '.'
 import { parseDate } from './parse-date'
@@ -24,10 +23,6 @@ test.each([
 
 test.each(['', 'constructor', '+24:00', 'GMT+2', 'Europe/Berlin ', 'Europe/\u212aiev'])('“%s” is no zone', (name) => {
   expect(findZone(name)).toBeUndefined()
-})
-
-test('a replay gets the rules of its host', () => {
-  expect(underHost('22.12', () => offsetAt('America/Asuncion', Date.UTC(2027, 6)))).toBe('-04:00')
 })
 
 test('a step warns once, and only of a time whose offset has changed', () => {

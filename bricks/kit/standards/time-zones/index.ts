@@ -1,10 +1,7 @@
-import { type OlderHost, olderHost } from '../older-hosts'
 import { LEGACY_ALIASES, systemVZone } from './legacy-names'
 import { createZone, unpackZone, type Zone } from './periods'
 import { TZDATA_VERSION } from './version'
 import { TZDATA_VERSIONS, ZONES } from './zones.gen'
-
-const TZDATA_OF_HOST: Partial<Record<OlderHost, string>> = { '22.12': '2024a', '20': '2025c', '22': '2026a' }
 
 let replayedVersion: string | undefined
 
@@ -26,8 +23,7 @@ export function bindTzdata<Input, Result>(work: (input: Input) => Result): (inpu
 }
 
 function activeVersion(): string {
-  const host = olderHost()
-  return replayedVersion ?? (host && TZDATA_OF_HOST[host]) ?? TZDATA_VERSION
+  return replayedVersion ?? TZDATA_VERSION
 }
 
 /** Returns a zone’s packed rules in a version. A zone that was added later has its first rules. */

@@ -1,6 +1,6 @@
 // Unicode’s stability policy fixes the case pairs and the normalization of characters once they are assigned. So the host maps only what
 // Unicode 15.1 had, the tables add what came until 17.0, and later characters stay as they are.
-import { edgesOf, isCommonText, rangesOf, usesUnicode15, warnOfCharacter } from './ranges'
+import { edgesOf, isCommonText, rangesOf } from './ranges'
 import { ASSIGNED_15, CASE_PAIRS_SINCE_15, DECOMPOSITIONS_SINCE_15 } from './tables.gen'
 
 function unpackTables() {
@@ -21,16 +21,12 @@ function mapText(text: string, table: 'lower' | 'upper' | 'decomposed', byHost: 
   if (isCommonText(text)) return byHost(text)
   tables ??= unpackTables()
   const { newer, [table]: additions } = tables
-  const byTable = (char: string) => {
-    if (additions.has(char)) warnOfCharacter(char)
-    return usesUnicode15() ? char : (additions.get(char) ?? char)
-  }
   // An old small letter can gain a new capital, so upper case is checked for each character. The other mappings need their context.
   const parts = table === 'upper' ? [...text] : text.split(newer)
   return parts
     .map((part) => {
       const mapped = byHost(part)
-      return additions.has(part) || newer.test(part) || newer.test(mapped) ? byTable(part) : mapped
+      return additions.has(part) || newer.test(part) || newer.test(mapped) ? (additions.get(part) ?? part) : mapped
     })
     .join('')
 }

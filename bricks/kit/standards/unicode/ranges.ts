@@ -1,11 +1,5 @@
-import { hostsDiffer, olderHost } from '../older-hosts'
-import { warnStep } from '../step-warnings'
-
 /** Whether a text has only Latin letters, common punctuation and the euro sign, which every host treats alike. It then needs no table. */
 export const isCommonText = (text: string): boolean => !/[\u0180-\u1fff\u2060-\u20ab\u20ad-\uffff]/.test(text)
-
-/** Whether a replay asks for Unicode 15.1 instead of the pinned 17.0. */
-export const usesUnicode15 = (): boolean => olderHost() === '22.12'
 
 /** Unpacks a table into an inversion list: the code points at which its ranges start and end, in turn. */
 export function edgesOf(table: string): number[] {
@@ -17,9 +11,4 @@ export function edgesOf(table: string): number[] {
 /** Writes an inversion list as the inside of a character class. Escapes would make a pattern too long for V8 to optimize. */
 export function rangesOf(edges: readonly number[]): string {
   return edges.map((edge, at) => (at % 2 === 0 ? String.fromCodePoint(edge) : `-${String.fromCodePoint(edge - 1)}`)).join('')
-}
-
-/** Warns that the hosts of earlier releases treated a character differently. */
-export function warnOfCharacter(char: string): void {
-  warnStep('unicode', hostsDiffer(`The character U+${char.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`))
 }

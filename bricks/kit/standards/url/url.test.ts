@@ -2,7 +2,6 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { httpUrl } from './http-url'
-import { urlDependedOnHost } from './older-urls'
 import { formatQuery, parseQuery } from './query'
 import { parseUrl, tryParseUrl, withPath, withQuery } from './url'
 
@@ -13,16 +12,17 @@ test.each([
   ['https://a.example/chart/^GSPC?^', 'https://a.example/chart/%5EGSPC?^'],
   ['https://a.example/x/.a/../b', 'https://a.example/x/b'],
   ['https://STRAẞE.example', 'https://xn--strae-oqa.example/'],
-])('reads %s as Node.js 24 does, and knows that older versions did not', (text, href) => {
+])('reads %s as Node.js 24 does', (text, href) => {
   expect(parseUrl(text).href).toBe(href)
-  expect([text, href].map(urlDependedOnHost)).toEqual([true, false])
 })
 
 test('agrees with the host on the inputs for which all supported hosts agree', () => {
   const starts = fc.constantFrom('', '/', '//', 'https:', ' HTTP://', 'http://a/')
   const texts = textOf(...'//\\?#@=& \t"\'{|é0', '/..', '/%2E', '%41', '0:443')
   const property = fc.property(starts, texts, (start, text) => {
-    fc.pre(!urlDependedOnHost(`http://a/${text.replaceAll('\t', '')}`))
+    // Node.js 20 and 22 miss dot segments after a name that starts with a dot.
+    const [path = ''] = `/${text.replaceAll('\t', '')}`.split(/[?#]/)
+    fc.pre(!(/\/\.(?!\.?(?:\/|$))/.test(path) && /\/\.\.?(?:\/|$)/.test(path)))
     expect(tryParseUrl(start + text, parseUrl(BASE))?.href).toBe(URL.parse(start + text, BASE)?.href)
     const expected = Object.assign(new URL(BASE), { pathname: text })
     expected.searchParams.set('d', text)

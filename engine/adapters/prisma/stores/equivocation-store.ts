@@ -12,6 +12,8 @@ export interface EquivocationStore {
   consumeEquivocations(block: number): Promise<NetworkWork | null>
   /** Returns the proof of a worker’s equivocation in a run, or null if there is none. */
   equivocationProof(run: Hex, worker: number): Promise<unknown>
+  /** Whether a worker has been recorded as disproved in a run. */
+  wasDisproved(run: Hex, worker: number): Promise<boolean>
 }
 
 const equivocationsSchema = z.array(z.object({ run: hex, worker: z.int(), level: z.literal(4) }))
@@ -45,5 +47,6 @@ export function createEquivocationStore(db: Database): EquivocationStore {
       const row = await db.offence.findUnique({ where: { runId_worker_level: { runId: run, worker, level: 4 } }, select: { proof: true } })
       return row?.proof ?? null
     },
+    wasDisproved: async (runId, worker) => (await db.offence.count({ where: { runId, worker, level: 3 } })) > 0,
   }
 }

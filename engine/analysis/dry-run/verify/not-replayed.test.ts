@@ -35,7 +35,10 @@ test.each([
 })
 
 test('a report that another release computed is signed, and names its brick and that release', async () => {
-  const other = (brick) => ({ ...brick, settle: { ...brick.settle, call: (context) => ({ ...brick.settle.call(context), deliveryGas: 1 }) } })
+  const other = (brick) => ({
+    ...brick,
+    settle: { ...brick.settle, call: (context) => ({ ...brick.settle.call(context), deliveryGas: 1 }) },
+  })
   const otherBricks = new Map([...catalogue].map(([key, brick]) => [key, brick.id === 'feed-write' ? other(brick) : brick]))
   const make = (release) => makeEvidence({}, undefined, { ...operators, otherBricks, releases: onRelease(7, release) })
   const { ok, notReplayed, checks, signers } = await verifyEvidence(await make('9.0.0'), catalogue)
@@ -53,7 +56,11 @@ describe('a file that is not replayed', async () => {
   test.each([
     ['another payload', (e) => Object.assign(e.reports[0], { payload: '0x00' }), 'attestations'],
     ['another report', (e) => Object.assign(e.reports[0].report, { deliveryGas: 1 }), 'attestations'],
-    ['the signed report of another set', (e) => Object.assign(e, { reports: other.reports, attestations: other.attestations }), 'attestations'],
+    [
+      'the signed report of another set',
+      (e) => Object.assign(e, { reports: other.reports, attestations: other.attestations }),
+      'attestations',
+    ],
     ['too few signatures', (e) => e.attestations.splice(8), 'attestations'],
     ['a smaller set', (e) => e.agreement.members.pop(), 'attestations'],
     ['another observed value', (e) => Object.assign(e.observations[0].observation.body, { values: {} }), 'observations'],

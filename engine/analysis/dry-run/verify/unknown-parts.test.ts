@@ -1,6 +1,6 @@
-import { canonicalJson } from '../../../../bricks/kit'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../../bricks'
+import { canonicalJson } from '../../../../bricks/kit'
 import { contentId } from '../../../workflow/bundle/make-bundle'
 import { catalogueOf } from '../../../workflow/compile/catalogue'
 import { verifyEvidence } from '../verify-evidence'
@@ -12,7 +12,10 @@ const { version } = bricks.find(({ id }) => id === 'csv')
 
 function withCsv(change) {
   const content = JSON.parse(evidence.bundle.text)
-  Object.assign(content.plan.steps.find(({ brick }) => brick === 'csv'), change)
+  Object.assign(
+    content.plan.steps.find(({ brick }) => brick === 'csv'),
+    change,
+  )
   const text = canonicalJson(content)
   return { ...evidence, bundle: { id: contentId(text), text } }
 }
