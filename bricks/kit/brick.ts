@@ -14,7 +14,6 @@ import type { SettleSpec } from './definition/settle'
 import type { SourceTraits } from './definition/source'
 import type { StateTraits } from './definition/state'
 import type { Need } from './host'
-import type { PastRelease } from './releases/past-releases'
 import type { TriggerSpec } from './trigger'
 import type { PortValues } from './types/values'
 
@@ -155,11 +154,6 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   earlier?: readonly Brick[]
   /** Set on each version in `earlier`. */
   replaced?: VersionDifference<z.output<Schema>>
-  /**
-   * Returns the `execute` with which a past release gave this version other results, so that its evidence verifies. Never add one for a new
-   * change: that needs a new version.
-   */
-  asReleased?: ((release: PastRelease) => Pick<Brick, 'execute'> | undefined) | undefined
 
   editor?: EditorHints<z.output<Schema>>
   source?: SourceTraits<z.output<Schema>>

@@ -79,7 +79,6 @@ export function requireExamples<Released extends Brick>(
     ...released,
     ...(change && { execute: change.execute }),
     // The releases that gave the earlier version other results did not have this one.
-    asReleased: undefined,
     version: released.version + 1,
     refusesExamples: true,
     earlier: [...earlier, { ...last, replaced: { differs: change?.differs ?? (() => undefined) } }],

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import { Fault } from '../kit'
 import { isOpenAt } from '../kit/hours/schedule'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
-import { underTzdata } from '../kit/standards/time-zones'
 import brick from '.'
 
 const NOW_MS = Date.UTC(2026, 10, 20, 14)
@@ -87,11 +86,10 @@ it('compares values near zero by the absolute spread', async () => {
   expect((await read([-0.2, 0, 0.3], { maxSpreadAbs: '0.5' })).value).toBe('0')
 })
 
-it('reads a local time with the time zone data of a replay', async () => {
+it('reads a local time in its time zone', async () => {
   const time = { paths: ['$.time'], format: 'date', example: '2026-07-15T12:00', timeZone: 'America/Asuncion' }
   const run = () => read([priced(1, time.example)], { sources: [source(0, { confirmed: { value, time } })] })
   expect((await run()).fault.message).toContain('15:00')
-  expect((await underTzdata('2024a', run)).fault.message).toContain('16:00')
 })
 
 it('compares a sum over pages, a sum in a CSV file and a number in XML', async () => {

@@ -15,7 +15,6 @@ import { combineRows } from '../kit/sources/combine-rows'
 import type { Vote } from '../kit/sources/compare'
 import { voterOf } from '../kit/sources/entry-traits'
 import type { ListedSource, SourceEntry, SourcesConfig } from '../kit/sources/schema'
-import { bindTzdata } from '../kit/standards/time-zones'
 import { readTimestamp, type Timestamp } from '../kit/time/timestamp'
 
 /** What one source gave. A source that is `closed` or `waiting` has no value by design, so it has not failed. `remarks` may include warnings. */
@@ -58,8 +57,8 @@ export async function readSource(listed: ListedSource, { host, nowMs, config }: 
     }
     const http = withAccess(host.http, settings, { errorRules: errorRulesOf(settings) })
     const send = senderOf(http, settings)
-    const isAhead = announcedWaitOf(listed) > 0 && bindTzdata((time: Timestamp) => isAnnounced(time, listed, nowMs, hours))
-    const read = bindTzdata((source: Source) => readConfirmed({ ...source, ...(isAhead && { isAhead }) }, confirmed, nowMs))
+    const isAhead = announcedWaitOf(listed) > 0 && ((time: Timestamp) => isAnnounced(time, listed, nowMs, hours))
+    const read = (source: Source) => readConfirmed({ ...source, ...(isAhead && { isAhead }) }, confirmed, nowMs)
     const reply = await fetchChecked(settings, buildRequest(settings, {}), send, reading)
     const { openConfirmed } = await import('../kit/confirmed/open-text')
     const text = reply.text ?? writeJson(reply.body ?? null)

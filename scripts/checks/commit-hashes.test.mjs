@@ -19,5 +19,5 @@ test('the product’s source names the commit of a release only in bricks/kit/re
   const hashes = readReleases().map(({ commit }) => commit.slice(0, 7))
   const inText = git('grep', '--untracked', '-nIioF', ...hashes.flatMap((hash) => ['-e', hash]))
   const inNames = git('ls-files', '-co', '--exclude-standard').filter((file) => hashes.some((hash) => file.includes(hash)))
-  expect([...inText, ...inNames], 'Name the rule after what it does, and map it in bricks/kit/releases/past-releases.ts.').toEqual([])
+  expect([...inText, ...inNames], 'Name it after what it does, not after a release’s commit.').toEqual([])
 })

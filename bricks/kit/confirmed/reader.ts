@@ -6,7 +6,6 @@ import { Fault } from '../fault'
 import { canonicalJson } from '../json/canonical'
 import { asOptionalAs } from '../optional'
 import { UNSET } from '../settings'
-import { bindTzdata } from '../standards/time-zones'
 import type { WireType } from '../types/types'
 import type { PortValues, Value } from '../types/values'
 import { describeTexts, fieldName, findContradiction } from './describe'
@@ -63,14 +62,15 @@ interface Run {
   explain(reason: string): void
 }
 
-/** Returns a function that reads an opened source, and gives the brick’s outputs. It may be called after an `await`. */
-export const confirmedReader = (confirmed: Confirmed, run: Run) =>
-  bindTzdata((source: Source): PortValues => {
+/** Returns a function that reads an opened source, and gives the brick’s outputs. */
+export const confirmedReader =
+  (confirmed: Confirmed, run: Run) =>
+  (source: Source): PortValues => {
     const hasJsonInText = confirmed.jsonInText && !confirmed.html
     const { value, time, notes } = readConfirmed(hasJsonInText ? withJsonInText(source) : source, confirmed, run.nowMs)
     for (const note of notes) run.explain(note)
     return { value, ...(confirmed.time && { time }) }
-  })
+  }
 
 /** Runs `read`, and says so if it fails on an empty response. The first column or field that is missing would hide that cause. */
 export function namingEmptyResponse<Outputs>(response: Value | undefined, read: () => Outputs): Outputs {

@@ -3,29 +3,6 @@ import { createZone, unpackZone, type Zone } from './periods'
 import { TZDATA_VERSION } from './version'
 import { TZDATA_VERSIONS, ZONES } from './zones.gen'
 
-let replayedVersion: string | undefined
-
-/** Runs `work` with an earlier version of the data, until it returns or first awaits. */
-export function underTzdata<Result>(version: string, work: () => Result): Result {
-  const outer = replayedVersion
-  replayedVersion = version
-  try {
-    return work()
-  } finally {
-    replayedVersion = outer
-  }
-}
-
-/** Returns `work` bound to the version of the data that applies now. A brick needs it to read local times after it has awaited. */
-export function bindTzdata<Input, Result>(work: (input: Input) => Result): (input: Input) => Result {
-  const version = activeVersion()
-  return (input) => underTzdata(version, () => work(input))
-}
-
-function activeVersion(): string {
-  return replayedVersion ?? TZDATA_VERSION
-}
-
 /** Returns a zone’s packed rules in a version. A zone that was added later has its first rules. */
 function packedRules(name: string, version: string): string | undefined {
   const key = Object.hasOwn(LEGACY_ALIASES, name) ? (LEGACY_ALIASES[name] ?? name) : name
@@ -51,7 +28,7 @@ const earlierVersions = new Map<string, readonly string[]>()
  * @example
  * findZone('Europe/Berlin')?.(Date.UTC(2027, 6)).offsetMs // => 7_200_000
  */
-export function findZone(name: string, version = activeVersion()): Zone | undefined {
+export function findZone(name: string, version: string = TZDATA_VERSION): Zone | undefined {
   const key = keyOf(name)
   const known = zones.get(`${version} ${key}`)
   if (known) return known
@@ -62,7 +39,7 @@ export function findZone(name: string, version = activeVersion()): Zone | undefi
 }
 
 /** Returns the versions after which a zone’s rules changed, oldest first. */
-export function earlierTzdataOf(name: string): readonly string[] {
+function earlierTzdataOf(name: string): readonly string[] {
   const key = keyOf(name)
   const versions =
     earlierVersions.get(key) ??
