@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { bricks } from '.'
 import example from './substrate-call/example.json'
 
-const versionsOf = (id: string) => bricks.filter((brick) => brick.id === id).flatMap((brick) => [brick, ...(brick.earlier ?? [])])
+const versionsOf = (id: string) => bricks.filter((brick) => brick.id === id)
 const url = 'https://own.example/path'
 const call = example.nodes.find(({ brick }) => brick === 'substrate-call').config
 

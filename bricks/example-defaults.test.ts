@@ -26,13 +26,6 @@ it('marks every default that names a source, a receiver or an interface as an ex
   expect(unmarked).toEqual([])
 })
 
-it('lets only released versions use an example', () => {
-  const all: readonly Brick[] = bricks
-  const lenient = all.filter((brick) => !brick.refusesExamples && fieldsOf(brick).some(({ exampleDefault }) => exampleDefault))
-  // Never add to this list: a new brick or version sets `refusesExamples`.
-  expect(lenient.map(({ id, version }) => `${id}@${version}`)).toEqual(['convert@1', 'hysteresis@1'])
-})
-
 function compileFetch(version: number, url: string | undefined) {
   const flow = workflow('Gold')
   const { run } = flow.add('trigger', anyBrick('manual', 1)())

@@ -40,7 +40,6 @@ export default defineBrick({
   icon: 'radio',
   needs: [],
   config: chainEventConfig,
-  refusesExamples: true,
   settingConditions: { confirmations: { finality: ['confirmations'] } },
   inputs: {},
   outputs: ({ config }) => ({

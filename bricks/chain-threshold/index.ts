@@ -39,7 +39,6 @@ export default defineBrick({
   icon: 'gauge',
   needs: [],
   config: thresholdConfig,
-  refusesExamples: true,
   settingConditions: {
     account: { mode: ['balance'] },
     contract: CALL_MODE_ONLY,

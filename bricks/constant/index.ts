@@ -28,7 +28,6 @@ export default defineBrick({
   keywords: ['set', 'fixed', 'number', 'text', 'variable', 'literal', 'parameter', 'edit fields'],
   icon: 'equal',
   needs: [],
-  refusesExamples: true,
   config: constantConfig,
   inputs: {},
   outputs: ({ config }) => ({ value: config.type }),

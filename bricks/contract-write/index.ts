@@ -52,7 +52,6 @@ export default defineBrick({
   icon: 'file-pen-line',
   needs: [],
   config: contractWriteConfig,
-  refusesExamples: true,
   settingConditions: {
     signature: { mode: ['function'] },
     report: { mode: ['onReport', 'cre'] },

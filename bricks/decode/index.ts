@@ -57,7 +57,6 @@ export default defineBrick({
   icon: 'code',
   needs: [],
   config,
-  refusesExamples: true,
   settingConditions: { ...typedBytesConditions, to: { format: TEXT_FORMS }, size: { format: TEXT_FORMS, to: ['bytes'] } },
   inputs: portsOf,
   outputs: ({ config, inputs }) => {

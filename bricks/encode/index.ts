@@ -17,7 +17,6 @@ export default defineBrick({
   summary: 'Encodes values as ABI, SCALE, JSON, hex or base64 data.',
   keywords: ['hex', 'base64', 'abi', 'bytes', 'abi.encode', 'calldata', 'serialize', 'bytes32', 'symbol'],
   config: encodeConfig,
-  refusesExamples: true,
   settingConditions: {
     ...typedBytesConditions,
     rounding: typedBytesConditions.types,

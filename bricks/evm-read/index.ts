@@ -74,7 +74,6 @@ export default defineBrick({
   icon: 'link',
   needs: ['chain'],
   config: evmReadConfig,
-  refusesExamples: true,
   settingConditions: {
     ...blockConditions,
     ...fallbackConditions,

@@ -39,7 +39,6 @@ export default defineBrick({
   icon: 'rss',
   needs: ['chain'],
   config: feedReadConfig,
-  refusesExamples: true,
   settingConditions: {
     priceId: { kind: ['pyth'] },
     maxConfidence: { kind: ['pyth'] },

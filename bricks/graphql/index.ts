@@ -44,7 +44,6 @@ export default defineBrick({
   icon: 'waypoints',
   needs: ['http'],
   config: graphqlConfig,
-  refusesExamples: true,
   settingConditions: {
     ...authConditions,
     ...accessConditions(graphqlConfig.shape.auth.unwrap().options),

@@ -49,7 +49,6 @@ export default defineBrick({
   icon: 'globe',
   needs: ['http'],
   config: httpFetchConfig,
-  refusesExamples: true,
   settingConditions: { ...fetchConditions, ...accessConditions(httpFetchConfig.shape.auth.unwrap().options) },
   inputs: {
     path: { title: 'Path', accepts: ['text'], optional: true },

@@ -32,6 +32,7 @@ export const httpSendConfig = z.object({
   }),
   followInstallation: z.boolean().optional().meta({
     title: 'Follow the installation’s list',
+    since: '0.7.0',
     widget: 'toggle',
     advanced: true,
     description: 'Also ignores those errors if an admin lists the host in PHAT_IGNORE_BODY_ERRORS.',

@@ -37,7 +37,6 @@ export default defineBrick({
   icon: 'send',
   needs: ['http'],
   config: httpSendConfig,
-  refusesExamples: true,
   settingConditions: { ...authConditions, ...accessConditions(httpSendConfig.shape.auth.unwrap().options) },
   inputs: { body: { title: 'Body', accepts: ['any'], optional: true } },
   outputs: {},

@@ -27,7 +27,6 @@ export default defineBrick({
   icon: 'braces',
   needs: [],
   config: jsonSelectConfig,
-  refusesExamples: true,
   settingConditions: {
     ...unlessConfirmed(manualConfig, {
       size: { as: ['bytes'] },

@@ -39,46 +39,6 @@ export interface CodeEntry {
   remedy: string
 }
 
-/** What decides, beside its settings, whether an old version of a brick behaves differently in a workflow. */
-export interface VersionContext {
-  /** Whether a schedule ever starts two runs less than `spanMs` apart. */
-  hasRunsWithin?(spanMs: number): boolean | undefined
-  /** Whether an output of the brick has a wire. */
-  isWired?(output: string): boolean
-  /** The wire types at the brick’s inputs. */
-  inputs?: InputTypes
-  /** The text of each input whose value is fixed. */
-  constants?: Readonly<Record<string, string>>
-}
-
-/**
- * Describes how an old version of a brick differs from the newest one. Graphs keep the version they were made with, and show a warning
- * where the newest version would behave differently.
- */
-export interface VersionDifference<Config> {
-  /**
-   * Returns one sentence on how the newest version behaves differently with this config, or undefined if it behaves the same. `settings`
-   * are the raw settings in the graph, without defaults.
-   */
-  differs(config: Config, settings: Readonly<Record<string, unknown>>, workflow?: VersionContext): string | undefined
-  /**
-   * Returns a sentence with both values if this version uses another value than the one that was entered, such as seconds as milliseconds.
-   * A running deployment then gets a finding with an alert, so it must return undefined for a workflow that is right.
-   */
-  misreads?(config: Config, workflow: VersionContext): string | undefined
-  /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
-  upgrade?(settings: Readonly<Record<string, unknown>>, workflow?: VersionContext): Record<string, unknown>
-  /**
-   * Returns a question or a recommendation if the upgrade could also loosen a guard or change a unit, which only the owner may decide. `keep` is the title of the plain upgrade,
-   * and `loosen` that of the upgrade to `settings`.
-   */
-  ask?(
-    config: Config,
-    settings: Readonly<Record<string, unknown>>,
-    workflow?: VersionContext,
-  ): { question: string; keep: string; loosen: string; settings: Record<string, unknown> } | undefined
-}
-
 /**
  * The definition of a brick, as exported by its folder. The `config` schema also holds each field’s `title`, `widget` and default. A small
  * brick needs only the members up to `execute`. The groups at the end, from `editor` on, hold what only some bricks declare. Several of
@@ -120,12 +80,6 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * listed values. A toggle’s values are `'true'` and `'false'`. A list of such conditions shows the setting if any of them holds.
    */
   settingConditions?: Readonly<Record<string, SettingCondition | SettingCondition[]>>
-  /**
-   * Set if the settings marked `exampleDefault` are required. Their example values then serve only as placeholders: they give the brick its
-   * ports while the graph is incomplete, and apply while `settingConditions` hides the setting. Released versions without this flag run with
-   * the example value, and show a warning.
-   */
-  refusesExamples?: true
   /** What the brick may reach with this config, such as hosts and secrets. The owner signs for it. */
   permissions?(config: z.output<Schema>): Permissions
   limits?(config: z.output<Schema>): Limits
@@ -149,11 +103,6 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * upgrade has corrected this brick or one before it. Before any other write or effect, such a correction holds the deployment.
    */
   acceptsCorrections?: true
-
-  /** Older versions, still used by the graphs that refer to them. Each describes its differences in `replaced`. */
-  earlier?: readonly Brick[]
-  /** Set on each version in `earlier`. */
-  replaced?: VersionDifference<z.output<Schema>>
 
   editor?: EditorHints<z.output<Schema>>
   source?: SourceTraits<z.output<Schema>>

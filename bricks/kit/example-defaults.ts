@@ -1,8 +1,7 @@
 import type * as z from 'zod'
-import type { Brick, VersionDifference } from './brick'
+import type { Brick } from './brick'
 import type { ConfigIssue } from './definition/config-issue'
 import { readSettings } from './settings'
-import { truncate } from './truncate'
 
 /** A setting that is left out, and whose default is only an example. */
 interface OmittedExample {
@@ -36,51 +35,20 @@ export function omittedExamples(brick: Brick, settings: Readonly<Record<string, 
   })
 }
 
-/** Whether the brick refuses these settings because a required one is left out. */
+/** Whether a setting whose default is only an example is left out. */
 export const lacksRequiredSetting = (brick: Brick, settings: Readonly<Record<string, unknown>>): boolean =>
-  brick.refusesExamples === true && omittedExamples(brick, settings).length > 0
+  omittedExamples(brick, settings).length > 0
 
-/** Reports each omitted setting whose default is an example. Codes: `setting_missing`, or the warning `example_default`. */
+/** Reports each omitted setting whose default is an example. Code: `setting_missing`. */
 export const checkExamples = (brick: Brick, settings: Readonly<Record<string, unknown>>): ConfigIssue[] =>
   omittedExamples(brick, settings).map(({ name, title, value }) => {
-    const example = typeof value === 'string' ? `the example “${truncate(value.replace(/\s+/g, ' '), 80)}”` : 'an example'
     const config = readSettings(brick, settings).data
     const own = config && brick.editor?.describeMissing?.(config)
-    const issueBase = { path: name, fix: { title: 'Use the example', path: name, value } }
-    return brick.refusesExamples
-      ? {
-          ...issueBase,
-          severity: 'error',
-          code: 'setting_missing',
-          message: own ?? `“${title}” is required, but the setting “${name}” is missing or undefined. Enter a value.`,
-        }
-      : {
-          ...issueBase,
-          severity: 'warning',
-          code: 'example_default',
-          message: own
-            ? `${own} Until then, it uses ${example}.`
-            : `The setting “${name}” is missing or undefined, so ${brick.title} uses ${example} instead. Set “${title}”, even if the example is what you want.`,
-        }
+    return {
+      path: name,
+      fix: { title: 'Use the example', path: name, value },
+      severity: 'error',
+      code: 'setting_missing',
+      message: own ?? `“${title}” is required, but the setting “${name}” is missing or undefined. Enter a value.`,
+    }
   })
-
-/**
- * Adds a version to a released brick. It requires the settings whose defaults are examples, and differs otherwise only by `change`.
- *
- * @example
- * export default requireExamples({ ...httpFetchAt(3, readPages), earlier: [v1, v2] }) // version 4
- */
-export function requireExamples<Released extends Brick>(
-  released: Released,
-  change?: Pick<Brick, 'execute'> & VersionDifference<z.output<Released['config']>>,
-): Released {
-  const { earlier = [], ...last } = released
-  return {
-    ...released,
-    ...(change && { execute: change.execute }),
-    // The releases that gave the earlier version other results did not have this one.
-    version: released.version + 1,
-    refusesExamples: true,
-    earlier: [...earlier, { ...last, replaced: { differs: change?.differs ?? (() => undefined) } }],
-  }
-}

@@ -16,7 +16,6 @@ export default defineBrick({
   keywords: ['height', 'head', 'mined', 'epoch', 'keeper', 'upkeep'],
   icon: 'blocks',
   needs: [],
-  refusesExamples: true,
   config: z.object({
     chain: watchedChainSetting(),
     everyBlocks: everyBlocksSetting()

@@ -36,6 +36,7 @@ export const notifyConfig = z.object({
   ...accessSettings(authSettings().auth),
   skipConfirmation: z.boolean().optional().meta({
     title: 'Skip the confirmation',
+    since: '0.7.0',
     widget: 'toggle',
     advanced: true,
     description: 'Counts a message as sent before Discord has stored it. Use it for a compatible service that sends no confirmation.',

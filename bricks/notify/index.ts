@@ -67,7 +67,6 @@ export default defineBrick({
   icon: 'bell',
   needs: ['http', 'mail'],
   config: notifyConfig,
-  refusesExamples: true,
   settingConditions: SETTING_CONDITIONS,
   inputs: (config) => Object.fromEntries(namesOf(config).map((name): [string, InputPort] => [name, { title: name, accepts: ['any'] }])),
   outputs: {},

@@ -38,7 +38,6 @@ export default defineBrick({
   icon: 'bell',
   needs: [],
   config: priceMoveConfig,
-  refusesExamples: true,
   settingConditions: { pair: MARKET, demo: MARKET, url: CUSTOM_URL, path: CUSTOM_URL, rearmPercent: { rearm: ['return'] } },
   inputs: {},
   outputs: { run: 'signal', woken: 'time' },

@@ -97,6 +97,7 @@ export const priceOracleConfig = z.object({
     .optional()
     .meta({
       title: 'Conversion markets',
+      since: '0.7.0',
       widget: 'list',
       description: 'Limits the markets that give a stablecoin’s dollar price. Nothing checks the price of a single one.',
       advanced: true,

@@ -39,7 +39,6 @@ export default defineBrick({
   icon: 'chart-candlestick',
   needs: ['http'],
   config: priceOracleConfig,
-  refusesExamples: true,
   settingConditions: { rateSources: { convertTether: ['true'] } },
   inputs: {},
   outputs: ({ config }) => ({ price: `price(${config.pair})` }),

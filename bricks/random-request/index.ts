@@ -48,7 +48,6 @@ export default defineBrick({
   keywords: ['randomness', 'drand', 'quicknet', 'coordinator', 'requestrandomwords', 'lottery', 'dice', 'game', 'mint'],
   icon: 'dices',
   needs: [],
-  refusesExamples: true,
   config: z.object({ chain: watchedChainSetting(), consumers: consumersSetting(), ...requestPaceSettings() }),
   // This is the wait for the round of a request with three confirmations.
   source: { proofDelayMs: 69_000 },

@@ -25,7 +25,6 @@ export default defineBrick({
   keywords: ['chainlink', 'functionsclient', 'chainlinkclient', 'direct request', 'directrequest', 'operator', 'consumer', 'on demand'],
   icon: 'plug',
   needs: [],
-  refusesExamples: true,
   config: requestConfig,
   settingConditions: {
     source: FUNCTIONS,

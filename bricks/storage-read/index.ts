@@ -30,7 +30,6 @@ export default defineBrick({
   icon: 'database',
   needs: ['http'],
   config: storageReadConfig,
-  refusesExamples: true,
   settingConditions: {
     url: { from: ['object'] },
     cid: { from: ['ipfs'] },

@@ -24,7 +24,6 @@ export default defineBrick({
   icon: 'upload',
   needs: ['http'],
   config: storageWriteConfig,
-  refusesExamples: true,
   settingConditions: storeSettingConditions,
   inputs: ({ content }) => ({ value: { title: 'Value', accepts: content === 'text' ? ['text'] : ['any'] } }),
   outputs: ({ config }) => ({ ...(hasCid(config) ? { cid: 'text', uri: 'text' } : {}), hash: 'bytes(32)' }),

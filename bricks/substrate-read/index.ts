@@ -25,7 +25,6 @@ export default defineBrick({
   icon: 'link',
   needs: ['chain'],
   config: substrateReadConfig,
-  refusesExamples: true,
   settingConditions: { blockId: { block: ['given'] }, behindMs: { block: ['final-at-time'] } },
   inputs: (config) => ({ ...argumentPorts(config, OWN_INPUTS), at: { title: 'At', accepts: ['time'], optional: true } }),
   outputs: ({ config }) => ({

@@ -237,7 +237,7 @@ function functionFields(fields: readonly FormField[], { config }: GraphNode): Fo
 function storedValue(brick: Brick, field: FormField | undefined, value: Json | undefined): Json | undefined {
   if (value !== '' || !field) return value
   if (brick.editor?.initialSettings?.[field.name] === null) return null
-  return field.schema.exampleDefault && brick.refusesExamples ? undefined : value
+  return field.schema.exampleDefault ? undefined : value
 }
 
 /** The field below which the decimals of the brick’s contract are offered. */

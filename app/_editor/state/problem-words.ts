@@ -8,12 +8,10 @@ export function inFormWords<Finding extends Diagnostic>(finding: Finding, node: 
   const message = node && brick ? describeAtBrick(finding, node, brick) : describeWorkflow(finding)
   const worded = { ...finding, message: message ?? finding.message }
   // Only a source’s example can be tried, on demo data. Any other would make a brick look finished, and do the wrong thing.
-  const offersExample = node && finding.path !== undefined && MISSING_CODES.has(finding.code) && hasExample(brick, node, finding.path)
+  const offersExample = node && finding.path !== undefined && finding.code === 'setting_missing' && hasExample(brick, node, finding.path)
   if (offersExample && brick?.kind !== 'observe') delete worded.fix
   return worded
 }
-
-const MISSING_CODES = new Set(['setting_missing', 'example_default'])
 
 const hasExample = (brick: Brick | undefined, { config }: GraphNode, path: string): boolean =>
   brick !== undefined && omittedExamples(brick, config).some(({ name }) => name === path)
@@ -28,9 +26,8 @@ function describeAtBrick({ code, path, port, message, inside }: Diagnostic, node
   if (code === 'unreachable') return texts.connectToTrigger
   if (code === 'unwired_input' && port !== undefined) return texts.connect(portsOf(brick, node.config)[port]?.title ?? port)
   if (path === undefined) return undefined
-  const example = MISSING_CODES.has(code) ? omittedExamples(brick, node.config).find(({ name }) => name === path) : undefined
+  const example = code === 'setting_missing' ? omittedExamples(brick, node.config).find(({ name }) => name === path) : undefined
   if (!example) return message.replace(`“${path}”: `, '')
   const config = readSettings(brick, node.config).data
-  const step = (config && brick.editor?.describeMissing?.(config)) ?? texts.enter(example.title)
-  return code === 'example_default' ? texts.usesExample(step, example.value) : step
+  return (config && brick.editor?.describeMissing?.(config)) ?? texts.enter(example.title)
 }

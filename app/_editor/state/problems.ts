@@ -1,4 +1,4 @@
-import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, newestBrick, pathIn, valueAt } from '@/engine/core'
+import { type Catalogue, type Diagnostic, findBrick, type Graph, type GraphNode, pathIn, valueAt } from '@/engine/core'
 import { withoutExamplePorts } from '../catalogue/fixed-ports'
 import { AGREEMENT_CODES } from '../edit/plumbing/agreement-codes'
 import { withoutRepeatedDemands } from '../edit/plumbing/demands'
@@ -21,7 +21,6 @@ const UNFINISHED_CODES = new Set([
   'unreachable',
   'unwired_input',
   'setting_missing',
-  'example_default',
   ...AGREEMENT_CODES,
   'decimals_unset',
   'answer_missing',
@@ -58,7 +57,6 @@ export function listProblems(
   const nodeOf = ({ node }: Diagnostic) => (node === undefined ? undefined : nodes.get(node))
   const classified = diagnostics
     .filter((one) => !isAtExamplePort(one, nodeOf(one), catalogue))
-    .map((one): Diagnostic => (usesExampleByOversight(one, nodeOf(one), catalogue) ? { ...one, severity: 'error' } : one))
     .map((diagnostic): Problem => ({ ...diagnostic, kind: kindOf(diagnostic, nodeOf(diagnostic)) }))
   const causes = withoutRepeatedDemands(graph, withoutConsequences(classified, graph)).map((problem) =>
     inFormWords(problem, nodeOf(problem), catalogue),
@@ -71,10 +69,6 @@ export function listProblems(
   const withinBrick = causes.toSorted((a, b) => rankInBrick(a) - rankInBrick(b))
   return [...withinBrick, ...editorProblems].toSorted((a, b) => positionOf(a) - positionOf(b))
 }
-
-/** The compiler accepts some examples in place of a setting. Only an earlier version of a brick, in a finished workflow, may rely on that. */
-const usesExampleByOversight = ({ code, inside }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): boolean =>
-  code === 'example_default' && !inside && node !== undefined && newestBrick(catalogue, node.brick)?.version === node.version
 
 /** Whether a finding asks for a wire at an input that the card does not show, because only an example has it. */
 function isAtExamplePort({ code, port }: Diagnostic, node: GraphNode | undefined, catalogue: Catalogue): boolean {

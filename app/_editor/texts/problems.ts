@@ -9,8 +9,6 @@ export const problemTexts = {
   addTrigger: 'Add a trigger, which says when the workflow runs.',
   addOutput: 'Add a brick that writes or sends something.',
   connectToTrigger: 'Connect this brick to the trigger.',
-  usesExample: (step: string, example: unknown) =>
-    `${step} Until then, ${typeof example === 'string' ? `the example “${example}”` : 'an example'} is used.`,
   next: (brick: string | undefined, step: string) => (brick === undefined ? `Next: ${step}` : `Next, in ${brick}: ${step}`),
   connect: (input: string) => `Connect “${input}”.`,
   enterDecimals: (name: string) => `Enter the decimals of “${name}”. Use 0 for whole numbers.`,

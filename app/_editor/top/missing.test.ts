@@ -31,10 +31,10 @@ describe('what is missing for a deployment', () => {
     expect(missing(graph)).not.toContain('no_settle')
   })
 
-  it('names the thresholds of a new Hysteresis, although the compiler would take their examples', () => {
+  it('names the thresholds of a new Hysteresis', () => {
     const builder = withPrice().add('hysteresis').add('feed-write')
     const refusal = () => deployDisabledReason({ graph: builder.graph(), state: builder.state() })
-    expect([builder.errors(), missing(builder.graph())]).toEqual([[], ['example_default', 'example_default']])
+    expect(missing(builder.graph())).toEqual(['setting_missing', 'setting_missing'])
     expect(refusal()).toContain('“On at”')
     builder.set('hysteresis', 'upper', '3000').set('hysteresis', 'lower', '2900')
     expect(refusal()).toBeUndefined()

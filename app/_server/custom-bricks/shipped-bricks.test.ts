@@ -38,7 +38,7 @@ test('every file is valid, relies on no example, and explains its parameters', (
   expect(shipped.map(({ id }) => `${id.replace('custom:', '')}.json`)).toEqual(readdirSync('public/custom-bricks'))
   for (const definition of definitions) {
     const { diagnostics } = compile(graphOfDefinition(definition), catalogue)
-    expect(diagnostics.filter(({ code }) => code === 'example_default')).toEqual([])
+    expect(diagnostics.filter(({ code }) => code === 'setting_missing')).toEqual([])
     expect(definition.parameters.filter(({ help }) => !help)).toEqual([])
     expect(graphOfDefinition(definition).nodes).toEqual(definition.nodes)
   }

@@ -42,9 +42,12 @@ declare module 'zod' {
     advanced?: boolean
     /**
      * Marks the default as an example that the author must replace or confirm. It is a `value`, such as a pair, or an
-     * `endpoint`, such as a URL or a contract. The editor shows it as a placeholder. See `requireExamples`.
+     * `endpoint`, such as a URL or a contract. The setting is then required. The example is the editor’s placeholder, and gives an
+     * incomplete brick its ports.
      */
     exampleDefault?: 'endpoint' | 'value'
+    /** The release that added this optional setting without raising the brick’s version. A bundle that has it needs nodes of that release. */
+    since?: string
     /** A confirmation may guess this setting while it is absent, so the editor also stores its default if the user chooses that. */
     isGuessed?: boolean
     /** The language of a field with the `code` widget. */

@@ -10,8 +10,7 @@ test.each(bricks.map((brick) => [brick.id, brick] as const))(
   async (id, brick) => {
     expect(store.readInputs(id), `Run: node scripts/release/record-brick-results/add-inputs.mjs ${id}`).not.toEqual([])
     const comparisons = []
-    for (const version of recordedVersionsOf(id))
-      if (version === brick.version || !brick.earlier) comparisons.push(await compareWithRecord(brick, version))
+    for (const version of recordedVersionsOf(id)) comparisons.push(await compareWithRecord(brick, version))
 
     const otherValues = comparisons.flatMap(({ otherValue }) => otherValue ?? [])
     if (otherValues.length > 0) expect.fail(otherValues.join('\n\n'))

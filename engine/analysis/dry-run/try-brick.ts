@@ -75,19 +75,14 @@ export async function tryBrick(input: TryInput): Promise<TryResult> {
   }
 }
 
-/** Warns of example values that are used, and of ignored input: unknown settings, and types for unknown ports. */
+/** Warns of ignored input: unknown settings, and types for unknown ports. */
 function warningsOf({ brick, config, types = {} }: TryInput): string[] {
   const settings = unknownSettings(brick, config).map(({ message }) => message)
   const parsed = brick.config.safeParse(config)
   if (!parsed.success) return settings
   const ports = Object.keys(inputPorts(brick, parsed.data))
   const unknownInputs = Object.keys(types).filter((name) => !ports.includes(name))
-  const examples = brick.refusesExamples ? [] : examplesIn(brick, config).map(({ message }) => message)
-  return [
-    ...examples,
-    ...settings,
-    ...unknownInputs.map((name) => `The type of “${name}” is not used: ${unknownInputMessage(brick, name, ports)}`),
-  ]
+  return [...settings, ...unknownInputs.map((name) => `The type of “${name}” is not used: ${unknownInputMessage(brick, name, ports)}`)]
 }
 
 const examplesIn = (brick: Brick, settings: unknown): ConfigIssue[] =>

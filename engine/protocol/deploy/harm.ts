@@ -17,7 +17,6 @@ const CODES: Readonly<Record<Exclude<Harm, 'other'>, readonly string[]>> = {
       'unguarded_source',
       'feed_name_differs',
       'range_stops_feed',
-      'value_misread',
     ],
     ...['consumer_decimals', 'consumer_age', 'consumer_history', 'consumer_interface', 'consumer_hold'],
     ...['consumer_crash', 'consumer_delay', 'stops_in_crash'],

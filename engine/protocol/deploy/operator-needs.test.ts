@@ -64,6 +64,7 @@ test('for a Substrate chain, a node needs an RPC URL and a policy that allows th
   const substrate = {
     owner,
     bricks: [],
+    release: '0.6.0',
     chains: [chain],
     calls: ['Balances.transfer_keep_alive'],
     secrets: [],
@@ -77,7 +78,17 @@ test('for a Substrate chain, a node needs an RPC URL and a policy that allows th
   ])
 })
 
-const NOTHING = { owner, bricks: [], chains: [], calls: [], secrets: [], hosts: [], privateHosts: [], needsEnclave: false }
+const NOTHING = {
+  owner,
+  release: '0.6.0',
+  bricks: [],
+  chains: [],
+  calls: [],
+  secrets: [],
+  hosts: [],
+  privateHosts: [],
+  needsEnclave: false,
+}
 const NODE = { program: '1.0.0', bricks: { round: [1] }, chains: [], owners: 'any', secrets: [] }
 
 test.each([
@@ -162,3 +173,13 @@ test.each(['requestsPerDay', 'totalRequestsPerDay'])(
     expect(['least', 'most'].map((estimate) => exceededLimit({ [setting]: 50 }, load, estimate)?.setting)).toEqual([undefined, setting])
   },
 )
+
+test('a setting that was added without a new version needs nodes of the release that added it', () => {
+  const releaseFor = (settings: object) => {
+    const steps = [step('notify', { channel: 'discord', url: 'https://hooks.example/a', ...settings })]
+    return operatorNeeds({ ...content, plan: { steps } }, { targets: {} }, owner, catalogue).release
+  }
+  expect([releaseFor({}), releaseFor({ skipConfirmation: true })]).toEqual(['0.6.0', '0.7.0'])
+  const lacks = (program: string) => missingCapabilities({ ...NODE, program }, { ...NOTHING, release: '0.7.0' })
+  expect([lacks('0.6.0'), lacks('0.7.0')]).toEqual([['an upgrade to Phat Bricks 0.7.0 or later'], []])
+})

@@ -1,3 +1,4 @@
+import type * as z from 'zod'
 import { isPrivateHost } from '../../../bricks/kit'
 import { reachedHosts } from '../../../bricks/kit/definition/permissions'
 import type { NodeAbout } from '../../interfaces'
@@ -6,12 +7,14 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-import { IN_ENCLAVE_FEATURE, isServedRelease, OLDEST_NODE_RELEASE } from './node-release'
+import { IN_ENCLAVE_FEATURE, isOlderVersion, OLDEST_NODE_RELEASE } from './node-release'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
   owner: `0x${string}`
   bricks: { id: string; version: number }[]
+  /** The oldest release that knows all of the bundle’s settings. */
+  release: string
   chains: string[]
   /** Whether the terms have an enclave policy. */
   needsEnclave: boolean
@@ -46,6 +49,7 @@ export function operatorNeeds(
   return {
     owner,
     bricks: [...bricks.values()],
+    release: oldestReleaseFor(content, catalogue),
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
     needsEnclave: terms.enclave !== undefined,
     calls: callsIn({}, content),
@@ -53,6 +57,14 @@ export function operatorNeeds(
     hosts: content.permissions.hosts,
     privateHosts: [...new Set(requested.filter(isPrivateHost))],
   }
+}
+
+function oldestReleaseFor({ plan }: BundleContent, catalogue: Catalogue): string {
+  const releases = plan.steps.flatMap(({ brick, version, config }) => {
+    const fields = Object.entries<z.ZodType>(findBrick(catalogue, brick, version)?.config.shape ?? {})
+    return fields.flatMap(([name, field]) => (config[name] === undefined ? [] : (field.meta()?.since ?? [])))
+  })
+  return releases.reduce((newest, release) => (isOlderVersion(newest, release) ? release : newest), OLDEST_NODE_RELEASE)
 }
 
 /** Returns the extrinsics that a deployment’s terms or its bundle permit, on any chain. */
@@ -91,7 +103,7 @@ export function exceededLimit({ requestsPerDay, totalRequestsPerDay }: NodeAbout
  */
 export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeeds, load?: NodeLoad): string[] {
   if (!about) return ['a node that has connected']
-  if (!isServedRelease(about.program)) return [`an upgrade to Phat Bricks ${OLDEST_NODE_RELEASE} or later`]
+  if (isOlderVersion(about.program, needs.release)) return [`an upgrade to Phat Bricks ${needs.release} or later`]
   const { owner, bricks, chains, calls, secrets, hosts, privateHosts } = needs
   const { allowedHosts, refusedHosts } = about
   const exceeded = load && load.added > 0 && exceededLimit(about, load, 'least')

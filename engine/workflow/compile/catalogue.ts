@@ -4,9 +4,8 @@ import { isCustom } from '../graph/custom/definitions'
 /** The bricks a compiler knows, by `id@version`. */
 export type Catalogue = ReadonlyMap<string, Brick>
 
-/** Indexes bricks and their earlier versions for lookup by id and version. */
-export const catalogueOf = (bricks: readonly Brick[]): Catalogue =>
-  new Map(bricks.flatMap((brick) => [brick, ...(brick.earlier ?? [])]).map((brick) => [`${brick.id}@${brick.version}`, brick]))
+/** Indexes bricks for lookup by id and version. */
+export const catalogueOf = (bricks: readonly Brick[]): Catalogue => new Map(bricks.map((brick) => [`${brick.id}@${brick.version}`, brick]))
 
 /**
  * Finds the brick that runs a stored version, which is today’s for every earlier version. Settings of an earlier version must be migrated
@@ -19,7 +18,7 @@ export function findBrick(catalogue: Catalogue, id: string, version: number): Br
   return newest && newest.version > version ? newest : undefined
 }
 
-/** The newest version of a brick; undefined when this installation has none. */
+/** Finds a brick by its id alone. For a custom brick, that is its newest version. */
 export function newestBrick(catalogue: Catalogue, id: string): Brick | undefined {
   let newest: Brick | undefined
   for (const brick of catalogue.values()) if (brick.id === id && brick.version > (newest?.version ?? 0)) newest = brick

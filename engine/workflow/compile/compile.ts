@@ -45,13 +45,11 @@ import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
 import { checkMigrations, migrateNodes } from './migrate-nodes'
 import { checkMissingOutput } from './missing-output'
-import { checkVersion } from './newer-version'
 import { type NodeView, viewOf } from './node-view'
 import { runOrder } from './order'
 import { placeNodes } from './parts'
 import type { Compiled } from './plan'
 import { type Catalogue, findBrick, type ResolvedNode, resolveNode } from './resolve'
-import { hasRunsWithin, runTimesOf } from './run-times'
 import { constantsAt, moveDiagnosticsToInputs, withConstants } from './typed-inputs'
 import { checkUncompared, type Reusables } from './uncompared/check-uncompared'
 
@@ -125,15 +123,6 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
   /** Bricks whose output types are guessed because of an upstream error. A guessed type must not cause a wire to be reported. */
   const guessed = new Set<string>()
   const resolved: ResolvedNode[] = []
-  const workflow = {
-    hasRunsWithin(spanMs: number) {
-      // A schedule with an error cannot be sampled.
-      const trigger = resolved.find(({ brick }) => brick.kind === 'trigger')
-      const isValid = !diagnostics.some(({ node, severity }) => node === trigger?.node.id && severity === 'error')
-      const times = isValid && trigger?.config ? runTimesOf(trigger.brick, trigger.config) : undefined
-      return times && hasRunsWithin(times, spanMs)
-    },
-  }
   for (const id of [...order, ...cyclic]) {
     const node = nodesById.get(id)
     if (!node) continue
@@ -156,12 +145,9 @@ function compileExpanded(original: Graph, catalogue: Catalogue, options: Compile
     if (typeof brick.outputs === 'function' && known.some(({ from }) => typeFrom(from) === undefined)) guessed.add(id)
     // The later checks name a brick by its title in their messages, so a named brick gets its name as the title.
     resolved.push(node.name === undefined ? result.resolved : { ...result.resolved, brick: { ...brick, title: node.name } })
-    const isWired = (port: string) => [...incoming.values()].flat().some(({ from }) => from.node === id && from.port === port)
-    const versionContext = { ...workflow, isWired, inputs: result.resolved.inputTypes, constants }
-    // The version of an inserted Constant follows from the brick that it feeds, which gets the warning.
-    diagnostics.push(...result.diagnostics, ...(feeds.has(id) ? [] : checkVersion(result.resolved, versionContext, catalogue)))
+    diagnostics.push(...result.diagnostics)
   }
-  diagnostics.push(...checkGraphRules(resolved, incoming, deploying, catalogue))
+  diagnostics.push(...checkGraphRules(resolved, incoming, deploying))
   const loops = findLoops(resolved)
   diagnostics.push(...loops.diagnostics)
   const { placements, diagnostics: placementDiagnostics } = placeNodes(resolved, loops.of)
@@ -285,7 +271,6 @@ function checkGraphRules(
   resolved: readonly ResolvedNode[],
   incoming: ReadonlyMap<string, readonly Wire[]>,
   deploying: boolean,
-  catalogue: Catalogue,
 ): Diagnostic[] {
   const diagnostics: Diagnostic[] = []
   const triggers = resolved.filter(({ brick }) => brick.kind === 'trigger').toSorted((a, b) => compareText(a.node.id, b.node.id))
@@ -297,7 +282,7 @@ function checkGraphRules(
       message: 'This workflow has no trigger. Add one, such as Manual or Cron.',
       fix: { kind: 'add-node', title: 'Add a Manual trigger', brick: 'manual' },
     })
-  else diagnostics.push(...extra.map((one) => checkExtraTrigger(trigger, one, catalogue)))
+  else diagnostics.push(...extra.map((one) => checkExtraTrigger(trigger, one)))
   for (const one of resolved) {
     const { node, brick } = one
     if (brick.kind !== 'trigger' && !incoming.get(node.id)?.length && !isConstant(one))

@@ -53,7 +53,7 @@ export function resolveNode(
   const report = (code: string, message: string, more: Partial<Diagnostic> = {}) =>
     diagnostics.push({ severity: 'error', code, node: node.id, message, ...more })
 
-  const unknownSettingWarnings = checkNames(node, brick, catalogue)
+  const unknownSettingWarnings = checkNames(node, brick)
   const parsed = readSettings(brick, node.config)
   if (!parsed.success) {
     for (const issue of parsed.error.issues) {

@@ -21,10 +21,7 @@ function graphOf(nodes: Nodes, ...wires: string[]): Graph {
     meta: {},
   })
 }
-const codes = (graph: Graph) =>
-  compile(graph, catalogue)
-    .diagnostics.filter(({ code }) => code !== 'newer_version' && code !== 'example_default')
-    .map(({ code, node, severity }) => `${severity} ${code} ${node}`)
+const codes = (graph: Graph) => compile(graph, catalogue).diagnostics.map(({ code, node, severity }) => `${severity} ${code} ${node}`)
 
 describe('a wake-up', () => {
   const nodes: Nodes = {

@@ -1,28 +1,15 @@
-import { type Brick, readSettings, unknownSettings } from '../../../bricks/kit'
+import { type Brick, unknownSettings } from '../../../bricks/kit'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Json, valueAt, withValueAt } from '../graph/settings-path'
-import { type Catalogue, newestBrick } from './catalogue'
 import { withSettingFix } from './fix-setting'
-import { upgradeFix } from './newer-version'
 
 /** A warning for each setting that the brick does not know, with the name it should have. Code: `unknown_setting`. */
-export function checkNames(node: GraphNode, brick: Brick, catalogue: Catalogue): Diagnostic[] {
-  const unknown = unknownSettings(brick, node.config)
-  if (unknown.length === 0) return []
-  const newest = newestBrick(catalogue, brick.id)
-  const unknownInNewest = new Set(newest ? unknownSettings(newest, node.config).map(({ path }) => path.join('.')) : [])
-  return unknown.map(({ path, to, message }): Diagnostic => {
+export function checkNames(node: GraphNode, brick: Brick): Diagnostic[] {
+  return unknownSettings(brick, node.config).map(({ path, to, message }): Diagnostic => {
     const at = path.join('.')
     const diagnosticBase = { severity: 'warning', code: 'unknown_setting', node: node.id, path: at } as const
     const name = path.at(-1) ?? ''
-    if (newest && newest.version > brick.version && !unknownInNewest.has(at))
-      return {
-        ...diagnosticBase,
-        message: `“${name}” is a setting of version ${newest.version} of ${newest.title}. This is version ${brick.version}, which ignores it.`,
-        // A brick can migrate only valid settings.
-        ...(readSettings(brick, node.config).success && { fix: upgradeFix(node, brick, newest) }),
-      }
     const fix: Fix =
       to === undefined
         ? { kind: 'remove-setting', title: `Remove “${name}”`, node: node.id, path: at }

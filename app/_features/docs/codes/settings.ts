@@ -137,12 +137,6 @@ export const settingsCodes: CodeGroup = {
         'The brick has no default for this setting. In code, a value that is undefined, such as an unset environment variable, is missing.',
       remedy: 'Enter a value.',
     },
-    example_default: {
-      title: 'An example is used for a missing setting',
-      cause:
-        'The setting is missing or undefined, and this version of the brick then uses an example, such as the demo market or the pair ETH/USD. The workflow may run without errors and write the wrong value.',
-      remedy: 'Enter your own value. If the example is what you want, enter it explicitly. Doing so does not change the compiled workflow.',
-    },
     bytes32_suspect: {
       title: 'A bytes32 value that is probably mistyped',
       cause:

@@ -208,19 +208,6 @@ export const workflowCodes: CodeGroup = {
         'The workflow was saved with an earlier version of the brick. Today’s version reads an entered value differently, or corrects a value that leads to a call, a payment or a request.',
       remedy: 'Apply the fix, or run `phat upgrade FILE`. Then check the result in a dry run.',
     },
-    newer_version: {
-      title: 'The brick version is outdated',
-      cause:
-        'A newer version of the brick corrects a result or a default that this workflow relies on. The workflow continues to use its current version.',
-      remedy: 'Apply the fix to upgrade the brick, then start a dry run. To keep the current behaviour, ignore the warning.',
-    },
-    value_misread: {
-      title: 'A brick uses another value than the one that was entered',
-      cause:
-        'An older version of the brick misreads a value, such as Unix seconds as milliseconds. The warning shows both values. Released versions never change their results, so the workflow continues to use the wrong one.',
-      remedy:
-        'Apply the fix, and start a dry run. If the workflow is deployed, deploy the new version, and check what was already written.',
-    },
     unknown_port: {
       title: 'Unknown port',
       cause: 'A wire is connected to a port that the brick does not have. This often happens after the brick’s settings change.',

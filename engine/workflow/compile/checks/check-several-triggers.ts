@@ -1,24 +1,15 @@
 import type { Diagnostic } from '../../graph/diagnostic'
-import { type Catalogue, newestBrick } from '../catalogue'
-import { upgradeFix } from '../newer-version'
 import type { ResolvedNode } from '../resolve'
 
 /**
  * Reports a second trigger, and says so if the first one can take over its work. No fix merges the two, because the bricks behind each
  * would then also run for the other. Code: `several_triggers`.
  */
-export function checkExtraTrigger(first: ResolvedNode, { node, brick, config }: ResolvedNode, catalogue: Catalogue): Diagnostic {
+export function checkExtraTrigger(first: ResolvedNode, { node, brick, config }: ResolvedNode): Diagnostic {
   const problem = `A workflow can have only one trigger, and this one already has ${first.node.id}.`
   const diagnostic = { severity: 'error', code: 'several_triggers', node: node.id } as const
   const remove = { kind: 'remove-node', title: `Remove ${brick.title}`, node: node.id } as const
   const advice = first.brick.id === brick.id && first.config && config && brick.trigger?.mergeAdvice?.(first.config, config)
   if (!advice) return { ...diagnostic, message: `${problem} Remove ${brick.title}, or split the workflow in two.`, fix: remove }
-  const newest = newestBrick(catalogue, brick.id)
-  const lacksSetting = newest && Object.keys(newest.config.shape).some((name) => !Object.hasOwn(first.brick.config.shape, name))
-  if (!lacksSetting) return { ...diagnostic, message: `${problem} ${advice}`, fix: remove }
-  return {
-    ...diagnostic,
-    message: `${problem} ${advice} First upgrade ${first.node.id} to version ${newest.version}, which has that setting.`,
-    choices: [upgradeFix(first.node, first.brick, newest), remove],
-  }
+  return { ...diagnostic, message: `${problem} ${advice}`, fix: remove }
 }

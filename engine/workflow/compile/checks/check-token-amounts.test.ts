@@ -27,7 +27,7 @@ function warningsOf(steps: Step[]) {
     .slice(1)
     .map(([, , , port = 'value', output = 'value'], at) => ({ from: { node: `n${at}`, port: output }, to: { node: `n${at + 1}`, port } }))
   const graph = { format: 'phat.graph/1' as const, name: '', nodes, wires, meta: { summary: '', tags: [], targets: {} } }
-  return compile(graph, catalogue).diagnostics.filter(({ code }) => !['newer_version', 'no_settle', 'example_default'].includes(code))
+  return compile(graph, catalogue).diagnostics.filter(({ code }) => code !== 'no_settle')
 }
 
 it.each<[string, Step[]]>([

@@ -29,5 +29,5 @@ it.each([
     meta: { targets: { write: targets, removed: targets } },
   })
   const found = compile(graph, catalogueOf(bricks)).diagnostics.map(({ code }) => code)
-  expect(found.filter((code) => code !== 'example_default')).toEqual(codes)
+  expect(found).toEqual(codes)
 })
