@@ -6,13 +6,12 @@ import { bricks } from '.'
 import type { Brick } from './kit'
 
 const all: readonly Brick[] = bricks
-const versionsOf = (brick: Brick) => [brick, ...(brick.earlier ?? [])]
 
 /** The titles of a brick version’s settings, at any depth. */
 const titlesOf = ({ config }: Brick): string[] =>
   [...JSON.stringify(z.toJSONSchema(config, { io: 'input' })).matchAll(/"title":"([^"]+)"/g)].map(([, title = '']) => title)
 
-const titlesById = new Map(all.map((brick) => [brick.id, versionsOf(brick).flatMap(titlesOf)]))
+const titlesById = new Map(all.map((brick) => [brick.id, titlesOf(brick)]))
 
 /** Advice names a setting in quotation marks, after a word that asks to change it. */
 const ADVICE = /\b(?:set|raise|lower|reduce|narrow|change|correct|check|under|turn on|turn off) (?:its |the )?“([A-Z][^”$]*)”/gi

@@ -80,9 +80,8 @@ async function compileBrick(id: string, settings: object, wired: Wired = {}) {
   const types: Record<string, string> = {}
   for (const [port, from] of Object.entries(step?.inputs ?? {})) {
     const source = plan.steps.find((one) => one.id === from.node && one.brick === 'constant')
-    const constant = [newest('constant'), ...(newest('constant').earlier ?? [])].find(({ version }) => version === source?.version)
-    if (!source || !constant) continue
-    inputs[port] = (await runBrick(constant, { config: source.config })).outputs.value ?? null
+    if (!source) continue
+    inputs[port] = (await runBrick(newest('constant'), { config: source.config })).outputs.value ?? null
     types[port] = wireTypes[`${from.node}.value`] ?? ''
   }
   return { brick, config: step?.config ?? {}, inputs, types }
