@@ -37,11 +37,7 @@ describe.each<[string, (text: string) => unknown, unknown?]>([
   ['CSV', (who) => valueFrom(csv, { column: 'who', as: 'account' }, { value: `who,amount\n${who},1\n` })],
   ['XML', (who) => valueFrom(xml, { path: '/a/who', as: 'account' }, { value: `<a><who>${who}</who></a>` })],
   ['Decode', (value) => valueFrom(decode, { format: 'ss58' }, { value })],
-  [
-    'a script’s result',
-    (text) => readResult([text], { config: { output: `list<${ACCOUNT}>`, ss58: true }, nowMs: 0, explain() {} }),
-    [ALICE],
-  ],
+  ['a script’s result', (text) => readResult([text], { config: { output: `list<${ACCOUNT}>`, ss58: true }, nowMs: 0 }), [ALICE]],
 ])('%s', (_, read, expected = ALICE) => {
   it('reads three prefixes and hex as one value', async () => {
     for (const text of [POLKADOT, KUSAMA, GENERIC, ALICE]) expect(await read(text)).toEqual(expected)
@@ -49,8 +45,8 @@ describe.each<[string, (text: string) => unknown, unknown?]>([
   it('refuses one wrong letter', () => expect((async () => read(MISTYPED))()).rejects.toMatchObject({ code: expect.any(String) }))
 })
 
-it('fails a script that returns SS58 with the released message, unless the setting is on', () => {
-  expect(() => readResult(GENERIC, { config: { output: ACCOUNT }, nowMs: 0, explain() {} })).toThrow(
+it('fails a script that returns SS58, unless the setting is on', () => {
+  expect(() => readResult(GENERIC, { config: { output: ACCOUNT }, nowMs: 0 })).toThrow(
     expect.objectContaining({
       message: `The script returned "${GENERIC}", which is not of type address(substrate): expected a 32-byte account.`,
       fixes: [{ title: 'Accept SS58 addresses', settings: { ss58: true } }],
@@ -63,8 +59,7 @@ describe.each<[Brick, string, (literal: string) => Record<string, unknown>, Reco
   [switchBrick, 'value', (when) => ({ cases: [{ name: 'hit', when }] }), { hit: true }],
   [lookup, 'value', (key) => ({ table: { [key]: 'Alice' }, missing: 'default' }), { value: 'Alice', found: true }],
 ])('$0.title', (brick, port, configOf, matched) => {
-  const check = (config: object, version = brick) =>
-    version.check?.({ config: version.config.parse(config), inputs: { [port]: parseType(ACCOUNT) } })
+  const check = (config: object) => brick.check?.({ config: brick.config.parse(config), inputs: { [port]: parseType(ACCOUNT) } })
   it('matches an account under any prefix once the setting is on', async () => {
     for (const literal of [POLKADOT, KUSAMA, ALICE])
       for (const value of [ALICE, GENERIC])
@@ -75,12 +70,6 @@ describe.each<[Brick, string, (literal: string) => Record<string, unknown>, Reco
     const given = { config: configOf(POLKADOT), inputs: { [port]: ALICE }, types: { [port]: ACCOUNT } }
     expect((await runBrick(brick, given)).outputs).toEqual(matched)
     expect(check(configOf(POLKADOT))).toEqual([])
-  })
-  it('keeps the result of version 2 without the setting, and offers to turn it on', async () => {
-    const v2 = brick.earlier?.find(({ version }) => version === 2) ?? brick
-    expect(await outputsOf(v2, configOf(POLKADOT), { [port]: ALICE })).not.toEqual(matched)
-    expect(v2.config.parse(configOf(POLKADOT))).not.toHaveProperty('ss58')
-    expect(check(configOf(POLKADOT), v2)).toMatchObject([{ severity: 'warning', fix: { path: 'ss58', value: true } }])
   })
   it.each([MISTYPED, POLKADOT.replace('o', '0')])('refuses the literal %s', (literal) => {
     const errors = check({ ...configOf(literal), ss58: true })?.filter(({ severity }) => severity !== 'warning')
@@ -97,7 +86,7 @@ describe('List', () => {
     expect(await valueFrom(list, { operation: 'unique', items: 'text', ss58: true }, { value })).toEqual([ALICE, MISTYPED])
     expect(check({ ...filter, ss58: true })).toEqual([])
   })
-  it('keeps its released result without the setting, and offers to turn it on', async () => {
+  it('compares as text without the setting, and offers to turn it on', async () => {
     expect(await valueFrom(list, filter, { value })).toEqual([POLKADOT])
     expect(list.config.parse(filter)).not.toHaveProperty('ss58')
     expect(check(filter)).toMatchObject([{ severity: 'warning', fix: { path: 'ss58', value: true } }])

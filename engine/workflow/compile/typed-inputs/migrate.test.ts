@@ -31,7 +31,7 @@ const call = (version: number, type: string, x: unknown, more = {}) =>
 /** A graph as `graphOfBundle` gives it, with the Constant that was inserted for a typed value. */
 const signedCall = (type: string, value: string, readAs: string, more = {}, id = 'write-x') =>
   graphOf(
-    [node(id, 'constant', 1, { value, type: readAs }), node('write', 'contract-write', WRITE, { signature: `set(${type} x)`, ...more })],
+    [node(id, 'constant', 1, { value, type: readAs }), node('write', 'contract-write', 4, { signature: `set(${type} x)`, ...more })],
     [wire(`${id}.value`, 'write.x')],
   )
 
@@ -51,6 +51,30 @@ const MISREAD = [
   ['uint256', '0x2105', 'time', { type: 'decimal', value: '8453' }],
   ['bytes32', '"ETH"', 'text', { type: 'bytes(32)', value: `0x455448${'00'.repeat(29)}` }],
 ] as const
+
+describe('a value typed into an earlier version', () => {
+  it.each(MISREAD)('needs a confirmation if the %s %s was read as %s, and then is what was entered', (type, text, _, entered) => {
+    const graph = call(4, type, text)
+    expect(diagnosticsOf(graph)).toEqual([CHANGED])
+    expect(constantOf(upgraded(graph))).toEqual(entered)
+  })
+
+  it.each([
+    ['uint256', '8453'],
+    ['uint256', '2030-01-01T00:00:00Z'],
+    ['uint256[]', '["5000", "3000"]'],
+    ['bytes32', 'ETH'],
+  ])('needs none for the %s %s', (type, text) => {
+    expect(diagnosticsOf(call(4, type, text))).toEqual([])
+  })
+
+  it('does not give a misread list the 8 decimals of version 1, which a time never had', () => {
+    const graph = graphOf([
+      node('write', 'contract-write', 1, { signature: 'set(uint256[] x, uint256 y)', $inputs: { x: '[5000]', y: '2' } }),
+    ])
+    expect(constantOf(upgraded(graph), 'write')?.decimalsOf).toEqual({ y: 8 })
+  })
+})
 
 describe('a typed value in a signed bundle', () => {
   it.each(MISREAD)('needs a confirmation if the %s %s was read as %s, and then is what was entered', (type, text, readAs, entered) => {
