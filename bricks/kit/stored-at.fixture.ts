@@ -19,6 +19,5 @@ export const storedAt = (
   inputs: Object.fromEntries(Object.entries(inputs).map(([port, type]) => [port, parseType(type)])),
   constants,
   isWired: (output) => wired.includes(output),
-  isFromContract: () => false,
   hasRunsWithin: () => undefined,
 })
