@@ -38,7 +38,7 @@ it('advice names only settings of its own brick, or of a brick that it mentions'
   expect(unknown.map(({ file, setting }) => `${file}: ${setting}`)).toEqual([])
 })
 
-it.each(all.filter(({ kind }) => kind === 'agree').flatMap(versionsOf))(
+it.each(all.filter(({ kind }) => kind === 'agree'))(
   '$id $version has its own advice for values that differ',
   (brick) => {
     const remedy = brick.agreement?.remedy
