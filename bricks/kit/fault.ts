@@ -8,8 +8,6 @@ export interface MissedSource {
 export interface SettingsFix {
   title: string
   settings: Record<string, string | number | boolean>
-  /** Also upgrades the brick to this version, which must take the same settings. */
-  version?: number
 }
 
 /**

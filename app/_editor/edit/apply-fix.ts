@@ -42,9 +42,7 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue, views: Gr
     case 'set-config':
       return { ...setNamed(graph, fix.node, fix.path, fix.value), selection: [fix.node] }
     case 'set-settings': {
-      const { version } = fix
-      const start = version ? { ...graph, nodes: graph.nodes.map((node) => (node.id === fix.node ? { ...node, version } : node)) } : graph
-      const changed = Object.entries(fix.settings).reduce((edited, [name, value]) => setNamed(edited, fix.node, name, value).graph, start)
+      const changed = Object.entries(fix.settings).reduce((edited, [name, value]) => setNamed(edited, fix.node, name, value).graph, graph)
       return { graph: fix.wire ? connect(changed, fix.wire.from, fix.wire.to).graph : changed, selection: [fix.node] }
     }
     case 'keep-secret':

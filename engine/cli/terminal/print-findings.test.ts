@@ -42,7 +42,7 @@ test('an upgrade is advised only for old bricks and ranges, each of which is nam
   expect(error).not.toHaveBeenCalled()
   printOutdated([{ name: 'Feed', outdatedBricks: Array(2).fill({ title: 'CSV', version: 1, newestVersion: 5, message: '' }) }])
   expect(error.mock.calls.flat()).toEqual([
-    expect.stringContaining('version 1 of CSV, whose newest is 5'),
-    expect.stringMatching(/^Upgrade/),
+    expect.stringContaining('version 1 of CSV, which is now version 5'),
+    expect.stringMatching(/phat deployments upgrade-bricks/),
   ])
 })

@@ -35,7 +35,6 @@ export const fixSchema = z.discriminatedUnion('kind', [
     title,
     node,
     settings: z.record(z.string(), z.json()).meta({ description: 'New values for these settings. The others stay as they are.' }),
-    version: z.int().min(1).exactOptional().meta({ description: 'A newer version of the brick, which takes the same settings.' }),
     wire: wireSchema
       .exactOptional()
       .meta({ description: 'A wire from a port that these settings add. It replaces the wire at its input.' }),
