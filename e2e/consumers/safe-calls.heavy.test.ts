@@ -165,13 +165,13 @@ describe.each([
     await job.run({ 1: '10', 2: '20' })
     const { run } = await job.run({ 2: '20', 3: '30' })
     expect(await job.result(run.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['3'], skipped: ['2'] } })
-    expect((await job.run({ 3: '30', 4: '1', 5: '940' })).run.status).toBe('failed')
-    expect(await job.openItems()).toMatchObject([{ reason: expect.stringMatching(/item “5” .* allowance has 939 left/) }])
+    expect((await job.run({ 3: '30', 4: '1', 5: '940' })).run.status).toBe('settled')
+    expect(await job.openItems()).toMatchObject([{ reason: expect.stringMatching(/^Item “5”: .* allowance has 939 left/) }])
     expect(await Promise.all([1, 2, 3, 4, 5].map((id) => safe.tokensOf(payeeOf(id))))).toEqual([
       10_000_000n,
       20_000_000n,
       30_000_000n,
-      0n,
+      1_000_000n,
       0n,
     ])
   })

@@ -2,6 +2,7 @@ import { parseEther, stringify } from 'viem'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { keyOf } from '../../../protocol/payments/payments.fixture'
 import { jobKeyOf, PAYMENTS_ITEM_KEY } from '../../../protocol/settle/safe-batch/item-keys'
+import { SHORT_OF_FUNDS } from '../../../protocol/settle/safe-batch/short-of-funds'
 import { manualCallsGraph } from '../../../workflow/compile/safe-calls.fixture'
 import { recordRecoveredPayments } from '../../recovery/calls/record-payments'
 import { outcomeOf } from '../../runs/outcome'
@@ -26,13 +27,15 @@ async function failAsReleased(graphOf, hasIds: boolean) {
   const safe = await openSafe(payments.url)
   const fund = (coins: string) => minerOf(payments.url).setBalance({ address: safe.address, value: parseEther(coins) })
   const job = await payments.deploy(safe, graphOf(safe), [])
+  // A list holds back the rows that its Safe cannot pay, so the report fails for want of a grant, and then gets the other cause.
+  await fund('5')
+  const { run } = await job.run({ 1: '2', 2: '3' })
   await job.setUp()
   await fund('1')
-  const { run } = await job.run({ 1: '2', 2: '3' })
   const { id } = job.queue
   const key = hasIds ? `${jobKeyOf(job.account)}/items/${'ab'.repeat(10)},${'cd'.repeat(10)}` : null
   const remedy = `The Safe needs 4 ETH more. Send that to ${job.account.safe}. It must hold 5 of the chain’s coin. Other advice.`
-  await query('update open_item set key = $2, remedy = $3 where deployment_id = $1', [id, key, remedy])
+  await query('update open_item set key = $2, remedy = $3, cause = $4 where deployment_id = $1', [id, key, remedy, SHORT_OF_FUNDS])
   await query('delete from payment where deployment_id = $1', [id])
   const items = () => query('select * from current_open_item where deployment_id = $1', [id])
   const rows = () => deps.store.allPayments(paymentJobOf({ deploymentId: id }, job.account))

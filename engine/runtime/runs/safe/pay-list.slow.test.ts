@@ -120,15 +120,15 @@ test('messages pay their lists without counting a row in flight twice, or paying
   expect(await job.reasons()).toEqual([expect.stringContaining('another spelling of “aBc”'), expect.stringContaining('has 199 left')])
 })
 
-test('an upgrade keeps the ids that version 1 has paid, and refuses their other spellings unless ids are case-sensitive', async () => {
+test('an upgrade keeps the paid ids, and refuses their other spellings unless ids are case-sensitive', async () => {
   const named = (...args) => ({ ...payments.listGraph(...args), name: 'A feed' })
   const job = await openJob({ graph: named })
   await job.run([row('inv-7', 1, '20'), row('inv-8', 2, '20')])
-  await job.queue.upgrade(named(job.safe, {}, 2))
+  await job.queue.upgrade(named(job.safe, { maxItems: 10 }))
   const rows = [row('INV-7', 1, '20'), row('inv-8 ', 2, '20'), row('inv-8', 2, '20')]
   await job.run(rows)
   expect([await job.paid(1, 2), (await job.openItems()).length]).toEqual([[20, 20], 2])
-  await job.queue.upgrade(named(job.safe, { caseSensitiveIds: true }, 2))
+  await job.queue.upgrade(named(job.safe, { caseSensitiveIds: true }))
   await job.run(rows)
   expect([await job.paid(1, 2), await job.reasons()]).toEqual([[40, 20], [expect.stringMatching(/^Item “inv-8 ”/)]])
 })

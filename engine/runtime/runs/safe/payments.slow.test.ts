@@ -26,33 +26,46 @@ async function openJob({ isSetUp = true, graph = undefined } = {}) {
   return { ...job, safe, markDone, paid }
 }
 
+/** Pays the first row that the API lists as a single payment, under that row’s id. */
+function singleGraph({ address, token }) {
+  const calls = [{ action: 'transfer', contract: token, decimals: 6, to: payeeOf(1), allowance: '1000' }]
+  const list = payments.listGraph({ address, token })
+  const single = graphOf(
+    {
+      id: ['json-select@7', { path: '$[0].id', as: 'text' }],
+      amount: ['json-select@7', { path: '$[0].amount', as: 'decimal' }],
+      pay: ['safe-calls@3', { safe: address, job: 'payouts', calls }],
+    },
+    ['agree.value > id.json', 'agree.value > amount.json', 'id.value > pay.onceId', 'amount.value > pay.amount'],
+  )
+  return {
+    ...list,
+    nodes: [...list.nodes.filter(({ id }) => id !== 'pay'), ...single.nodes],
+    wires: [...list.wires.filter(({ to }) => to.node !== 'pay'), ...single.wires],
+  }
+}
+
 const isDeferred = ({ events }) => events.some(({ data }) => data.status === 'deferred')
 const isMined = ({ settlements }) => settlements[0]?.status === 'included'
 
-test('a job that keeps failing has one item, which says what is wrong, and closes when a later run pays its ids', async () => {
-  const job = await openJob({ isSetUp: false })
-  const { run: first } = await job.run({ 1: '10' })
+test('a job that keeps failing has one item, which says what is wrong, and closes when a later run pays its id', async () => {
+  const job = await openJob({ isSetUp: false, graph: singleGraph })
+  const { run: first } = await job.run({ 1: '1005' })
   expect(first).toMatchObject({ status: 'failed', reason: expect.stringContaining('the Safe module has not been created') })
   await job.setUp()
-  await job.run({ 1: '10', 2: '995' })
+  await job.run({ 1: '1005' })
   const [item, ...others] = await job.openItems()
   expect([item.run, item.can_retry, others]).toEqual([2, true, []])
-  expect(item.reason).toMatch(/^Call 1 \(transfer\) .* for the item “2” failed, .* needs 995 of the token .* allowance has 990 left/)
-  expect(item.remedy).toContain(`markDone(${job.account.job}, [${keyOf('2')}])`)
+  expect(item.reason).toMatch(/^Call 1 \(transfer\) .* for the item “1” failed, .* needs 1,?005 of the token .* allowance has 1,?000 left/)
+  expect(item.remedy).toContain(`markDone(${job.account.job}, [${keyOf('1')}])`)
 
-  const { run: third } = await job.run({ 1: '10' })
-  expect(await job.result(third.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['1'], skipped: [] } })
-  expect(await job.openItems()).toMatchObject([{ can_retry: false, reason: expect.stringMatching(/^Item “2”: The row has left the list/) }])
-  await payments.expire()
-  expect(await job.result(first.id)).toMatchObject({ kind: 'nothing_due' })
-
-  const { run: last } = await job.run({ 1: '10', 2: '20' })
-  expect(await job.result(last.id)).toMatchObject({ outputs: { paid: ['2'], skipped: ['1'] } })
-  expect([await job.paid(1, 2), await job.openItems()]).toEqual([[10, 20], []])
+  const { run: last } = await job.run({ 1: '20' })
+  expect(await job.result(last.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['1'], skipped: [] } })
+  expect([await job.paid(1), await job.openItems()]).toEqual([[20], []])
 })
 
-test('a list that is already paid costs no gas, waits for finality without looking late, and ends as skipped', async () => {
-  const job = await openJob()
+test('an id that is already paid costs no gas, waits for finality without looking late, and ends as skipped', async () => {
+  const job = await openJob({ graph: singleGraph })
   await job.until(await job.start({ 1: '10' }), isMined)
   const second = await job.start({ 1: '10' })
   await job.until(second, isDeferred)
@@ -105,11 +118,13 @@ test('an id that comes back with another amount is not paid, and is one item unt
   const job = await openJob()
   await job.run({ 1: '10' })
   const { run } = await job.run({ 1: '12', 2: '5' })
-  expect(run.status).toBe('partly_settled')
-  const summary = expect.stringContaining('“1” was skipped, because the same id was used before')
+  expect(run.status).toBe('settled')
+  const summary = 'Paid 1 item: 2. 1 item of the list is not paid.'
   expect(await job.result(run.id)).toMatchObject({ outputs: { paid: ['2'], skipped: [], summary } })
   await job.run({ 1: '12', 2: '5' })
-  expect(await job.openItems()).toMatchObject([{ run: 3, can_retry: false, reason: summary }])
+  expect(await job.openItems()).toMatchObject([
+    { can_retry: false, reason: expect.stringMatching(/^Item “1”: The same id was used before/) },
+  ])
   await job.markDone('1')
   await job.run({ 1: '12', 2: '5' })
   expect([await job.paid(1, 2), await job.openItems()]).toEqual([[10, 5], []])
@@ -127,12 +142,10 @@ test('a report that the anchor counts as delivered is an item if one of its keys
   expect(await job.openItems()).toMatchObject([{ reason: expect.stringContaining('The item “2” was not paid') }])
 })
 
-test('a list that cannot be encoded is one item, which only a run with its ids closes', async () => {
-  const job = await openJob()
+test('a payment that cannot be encoded is one item, which a run with its id closes', async () => {
+  const job = await openJob({ graph: singleGraph })
   for (const amount of ['0.0000001', '-1']) expect((await job.run({ 1: amount })).run.status).toBe('failed')
   expect(await job.openItems()).toMatchObject([{ run: 2, reason: expect.stringContaining('pay: ') }])
-  await job.run({})
-  expect(await job.openItems()).toMatchObject([{ reason: 'The row has left the list unpaid.' }])
   await job.run({ 1: '1' })
   expect(await job.openItems()).toEqual([])
 })
