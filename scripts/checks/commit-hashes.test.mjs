@@ -6,7 +6,7 @@ import { readReleases } from '../release/release-list.mjs'
 const root = path.resolve(import.meta.dirname, '../..')
 
 /** Tests name the folders of released data, and the manual keeps its published anchors. */
-const PRODUCT = ['app', 'bricks', 'engine', ':!bricks/kit/releases', ':!*.test.*', ':!*.fixture.*', ':!app/_features/docs/manual']
+const PRODUCT = ['app', 'bricks', 'engine', ':!*.test.*', ':!*.fixture.*', ':!app/_features/docs/manual']
 
 /** @param {string[]} args */
 function git(...args) {
@@ -15,7 +15,7 @@ function git(...args) {
   return stdout.split('\n').filter(Boolean)
 }
 
-test('the product’s source names the commit of a release only in bricks/kit/releases', () => {
+test('the product’s source does not name the commit of a release', () => {
   const hashes = readReleases().map(({ commit }) => commit.slice(0, 7))
   const inText = git('grep', '--untracked', '-nIioF', ...hashes.flatMap((hash) => ['-e', hash]))
   const inNames = git('ls-files', '-co', '--exclude-standard').filter((file) => hashes.some((hash) => file.includes(hash)))

@@ -21,7 +21,7 @@ export function priceAnswer(protocol: keyof typeof TRIGGERS, trigger: Config = {
     ...emptyGraph(),
     nodes: [
       node('trigger', 'request', { protocol, consumers: [SAMPLE_CONSUMERS.functions], ...TRIGGERS[protocol], ...trigger }),
-      node('symbol', 'json-select', { path: isFunctions ? '$[0]' : '$.symbol', as: 'text' }),
+      { ...node('symbol', 'json-select', { path: isFunctions ? '$[0]' : '$.symbol', as: 'text' }), version: 7 },
       node('market', 'lookup', { table: { ETH: '/eth' } }),
       node('fetch', 'http-fetch', { url: 'https://api.example.com/eth' }),
       node('price', 'json-select', { path: '$.price', as: 'decimal' }),
