@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 it.each([
@@ -7,5 +7,5 @@ it.each([
   [1, 'decimal', 'same'],
   [2, 'text', 'same'],
 ])('the mode in version %i of a %s is %s', (version, as, verdict) => {
-  expect(migrate(storedBrick(version, { fields: [{ name: 'city', take: 'mode', as }] }, { value: 'json' })).verdict).toBe(verdict)
+  expect(migrate(storedAt(version, { fields: [{ name: 'city', take: 'mode', as }] }, { inputs: { value: 'json' } })).verdict).toBe(verdict)
 })

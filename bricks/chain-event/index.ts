@@ -57,7 +57,7 @@ export default defineBrick({
   ],
   source: { tokenAmounts: (config, settings) => (hasMore(config) ? amountsOfAll(config, settings) : amountsOf(scaled(config), settings)) },
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
-  data: { givesContractValues: true, origins: () => ({ block: 'block', time: 'block', hash: 'block' }) },
+  data: { origins: () => ({ block: 'block', time: 'block', hash: 'block' }) },
   summaryPhrase: (config) =>
     describeSeveral(config) ??
     `when ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)} on ${chainName(config.chain)} emits ${signatureName(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 const ADDRESS = '0xAb5801a7D398351b8bE11C439e05C5B3259aeC9B'
@@ -20,7 +20,7 @@ it.each([
   [2, 'bool', 'is_true', '0', 'same'],
   [2, 'json', 'is_true', '0', 'corrected'],
 ])('version %i with %s %s %s is %s', (version, left, operator, right, verdict) => {
-  expect(migrate(storedBrick(version, { operator, right }, { left }))).toMatchObject({ verdict, settings: { operator, right } })
+  expect(migrate(storedAt(version, { operator, right }, { inputs: { left } }))).toMatchObject({ verdict, settings: { operator, right } })
 })
 
 it.each([
@@ -29,5 +29,5 @@ it.each([
   ['text', 'text', 'corrected'],
   ['json', 'json', 'corrected'],
 ])('the equality of a wired %s and %s is %s', (left, right, verdict) => {
-  expect(migrate(storedBrick(2, { operator: 'eq' }, { left, right })).verdict).toBe(verdict)
+  expect(migrate(storedAt(2, { operator: 'eq' }, { inputs: { left, right } })).verdict).toBe(verdict)
 })

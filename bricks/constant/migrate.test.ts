@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 it('writes out the value that an empty Constant had', () => {
-  expect(migrate(storedBrick(1, {}))).toEqual({ verdict: 'same', settings: { value: '1' } })
+  expect(migrate(storedAt(1, {}))).toEqual({ verdict: 'same', settings: { value: '1' } })
 })
 
 it.each([
@@ -16,10 +16,10 @@ it.each([
   ['decimal', 'ninety', 'same'],
   ['no type', '1', 'same'],
 ])('keeps the %s %s, which is %s', (type, value, verdict) => {
-  expect(migrate(storedBrick(1, { type, value }))).toMatchObject({ verdict, settings: { type, value } })
+  expect(migrate(storedAt(1, { type, value }))).toMatchObject({ verdict, settings: { type, value } })
 })
 
 it('respells a value whose notation is now refused', () => {
-  const { verdict, settings } = migrate(storedBrick(1, { type: 'time', value: '0x1b8dac5b400' }))
+  const { verdict, settings } = migrate(storedAt(1, { type: 'time', value: '0x1b8dac5b400' }))
   expect([verdict, settings.value]).toEqual(['same', '2030-01-01T00:00:00Z'])
 })

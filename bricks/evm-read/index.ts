@@ -120,7 +120,6 @@ export default defineBrick({
   },
   summaryPhrase: (config) => `read ${describeRead(config)} on ${chainName(config.chain)}`,
   data: {
-    givesContractValues: true,
     origins: () => ({ block: 'clock', time: 'clock', hash: 'clock' }),
     outputName: ({ mode, function: signature }) =>
       mode === 'call' ? `${signatureName(signature)}()` : mode === 'balance' ? 'balance' : undefined,

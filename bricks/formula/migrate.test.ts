@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
 import { runBrick } from '../kit/run-brick.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import brick from '.'
 import { migrate } from './migrate'
 
 const NOW = 1_800_000_000_000
 const types = { now: 'time', last: 'time', times: 'list<time>', x: 'decimal' }
 const inputs = { now: NOW, last: NOW - 400_000, times: [NOW], x: '1893456000' }
-const migrated = (expression: string) => migrate(storedBrick(2, { expression, inputs: types }))
+const migrated = (expression: string) => migrate(storedAt(2, { expression, inputs: types }))
 
 it('writes out the default formula of version 1', () => {
-  expect(migrate(storedBrick(1, {}))).toEqual({ verdict: 'same', settings: { expression: 'value * 1.02' } })
+  expect(migrate(storedAt(1, {}))).toEqual({ verdict: 'same', settings: { expression: 'value * 1.02' } })
 })
 
 it.each<[string, unknown]>([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 const withDefault = (key: string) => ({ table: { [key]: 'a' }, missing: 'default' })
@@ -15,5 +15,5 @@ it.each<[number, Record<string, unknown>, Record<string, string>, string]>([
   [2, { as: 'text' }, { value: 'text', table: 'json' }, 'corrected'],
   [2, { as: 'decimal' }, { value: 'text', table: 'json' }, 'same'],
 ])('version %i with %j and the wires %j is %s', (version, settings, types, verdict) => {
-  expect(migrate(storedBrick(version, settings, types))).toMatchObject({ verdict, settings })
+  expect(migrate(storedAt(version, settings, { inputs: types }))).toMatchObject({ verdict, settings })
 })

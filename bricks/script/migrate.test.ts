@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 it.each<[number, string, string, string]>([
@@ -9,5 +9,5 @@ it.each<[number, string, string, string]>([
   [1, 'for (const one of inputs.value) return one', 'decimal', 'same'],
   [2, 'return Object.keys(inputs.value)', 'json', 'same'],
 ])('version %i with “%s” as %s is %s', (version, code, output, verdict) => {
-  expect(migrate(storedBrick(version, { code, output }))).toMatchObject({ verdict, settings: { code, output } })
+  expect(migrate(storedAt(version, { code, output }))).toMatchObject({ verdict, settings: { code, output } })
 })

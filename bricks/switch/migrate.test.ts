@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 const settingsOf = (by: string, type: string, ...whens: string[]) => ({
@@ -17,11 +17,11 @@ it.each([
   [2, 'formula', 'time', ['value >= 1893456000'], 'reinterpreted'],
 ])('version %i by %s of a %s with %j is %s', (version, by, type, whens, verdict) => {
   const settings = settingsOf(by, type, ...whens)
-  expect(migrate(storedBrick(version, settings, { value: type }))).toMatchObject({ verdict, settings })
+  expect(migrate(storedAt(version, settings, { inputs: { value: type } }))).toMatchObject({ verdict, settings })
 })
 
 it('keeps the result of a formula that counts in milliseconds', () => {
-  expect(migrate(storedBrick(2, settingsOf('formula', 'time', 'value / 1000 > 5')))).toEqual({
+  expect(migrate(storedAt(2, settingsOf('formula', 'time', 'value / 1000 > 5')))).toEqual({
     verdict: 'same',
     settings: settingsOf('formula', 'time', 'unixMs(value) / 1000 > 5'),
   })

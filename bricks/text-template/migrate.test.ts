@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { storedBrick } from '../kit/definition/migrate.fixture'
+import { storedAt } from '../kit/stored-at.fixture'
 import { migrate } from './migrate'
 
 it.each([
@@ -11,5 +11,5 @@ it.each([
   [3, 'json', '{{v}}', '{{v}}', 'corrected'],
   [3, 'json', '{{v:canonical}}', '{{v:canonical}}', 'same'],
 ])('version %i with a %s turns %s into %s, which is %s', (version, type, stored, template, verdict) => {
-  expect(migrate(storedBrick(version, { template: stored, inputs: { v: type } }))).toMatchObject({ verdict, settings: { template } })
+  expect(migrate(storedAt(version, { template: stored, inputs: { v: type } }))).toMatchObject({ verdict, settings: { template } })
 })

@@ -18,7 +18,7 @@ export const ACCOUNT_TYPE = 'address(substrate)'
 const SS58_WORDS = /\b[1-9A-HJ-NP-Za-km-z]{46,50}\b/g
 
 /** Returns the words of a text that look like SS58 addresses. */
-export const ss58WordsIn = (text: string): string[] => text.match(SS58_WORDS) ?? []
+const ss58WordsIn = (text: string): string[] => text.match(SS58_WORDS) ?? []
 
 /** Replaces each valid SS58 address in a text with its account in hex. */
 export const replaceSs58 = (text: string): string => text.replace(SS58_WORDS, (word) => decodeSs58(word) ?? word)
@@ -74,7 +74,7 @@ export function mapAccounts(type: WireType, value: Value, map: (account: string)
 }
 
 /** Whether a type is a Substrate account, or has one inside. */
-export const holdsAccounts = (type: WireType): boolean => formatType(type).includes(ACCOUNT_TYPE)
+const holdsAccounts = (type: WireType): boolean => formatType(type).includes(ACCOUNT_TYPE)
 
 /**
  * Like {@link readValue}, but accepts SS58 addresses wherever the type has a Substrate account.

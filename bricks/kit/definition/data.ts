@@ -54,8 +54,6 @@ export interface DataTraits<Config> {
   settingRoles?(config: Config): SettingRoles | undefined
   /** For triggers and sources: the origin of each output that is not a `field`. */
   origins?(config: Config): Readonly<Record<string, ValueOrigin>>
-  /** Set if the outputs come from an EVM contract, which counts time in Unix seconds. */
-  givesContractValues?: boolean
   /** Whether the result changes with every part of the inputs, as a hash does. Other transforms are taken to select a part. */
   keepsWhole?(config: Config): boolean
   /** Whether the result may depend on the current time. */

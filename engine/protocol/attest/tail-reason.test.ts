@@ -14,7 +14,7 @@ test.each([
 ])('the reason of a run with %i feeds of which %i are due is “%s”', (count, due, reason) => {
   const names = Array.from({ length: count }, (_, at) => `F${at}`)
   const content = {
-    plan: { steps: names.map((name) => ({ id: `gate-${name}`, kind: 'state' })) },
+    plan: { steps: names.map((name) => ({ id: `gate-${name}`, kind: 'state', brick: 'deviation', version: 3 })) },
     settlements: names.map((node) => ({ node, feed: { description: node } })),
   }
   const traces = names.flatMap((name, at) => [

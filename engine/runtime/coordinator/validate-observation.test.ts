@@ -16,7 +16,10 @@ test.each([
   ['one vote on a pay list', true, 1, 393_216 + 65_536],
   ['two votes on a pay list', true, 2, 2 * 393_216 + 65_536],
 ])('a node’s observation with %s has a size limit', async (_, paysRows, votes, maxBytes) => {
-  const steps = [{ brick: 'list', version: 1, config: { paysRows } }, ...Array(votes).fill({ part: 'frontier' })]
+  const steps = [
+    { brick: 'list', version: 1, config: { paysRows } },
+    ...Array(votes).fill({ brick: 'median', version: 1, part: 'frontier' }),
+  ]
   const loaded = { run: { id: hash }, bundle: { content: { plan: { steps } } } }
   async function validate(bytes) {
     const body = withText('a'.repeat(bytes - JSON.stringify(withText('')).length))
