@@ -1,8 +1,6 @@
 import type { Hex } from 'viem'
-import type { VersionRecord } from '../../interfaces'
 import type { Bundle } from '../../workflow/bundle/bundle'
-import { describeIgnoredValues } from '../../workflow/bundle/ignored-values'
-import { loadBundle } from '../../workflow/bundle/migrate-bundle'
+import { describeIgnoredValues, mayLackValues } from '../../workflow/bundle/ignored-values'
 import { graphSchema } from '../../workflow/graph/graph'
 import { INPUT_VALUES } from '../../workflow/graph/input-values'
 import type { RuntimeDeps } from '../deps'
@@ -14,16 +12,15 @@ export const HELD_RUN = {
   remedy: 'Choose Upgrade bricks on the deployment’s page, and sign the new version.',
 }
 
-/** Loads a version’s bundle with today’s bricks. It is also held if it lacks a value that was entered, which only its stored graph shows. */
-export async function loadDeployedBundle(
+/** Holds a version’s bundle if it lacks a value that was entered, which only its stored graph shows. */
+export async function withIgnoredValues(
   { store, catalogue }: Pick<RuntimeDeps, 'store' | 'catalogue'>,
   { id, version }: { id: Hex; version: number },
-  { bundleText, bundleId }: Pick<VersionRecord, 'bundleText' | 'bundleId'>,
+  bundle: Bundle,
 ): Promise<Bundle> {
-  const bundle = loadBundle(bundleText, catalogue, bundleId)
-  const { content, migration } = bundle
-  const drawing = migration && (await store.drawingText(id, version))
-  if (!migration || !drawing?.includes(INPUT_VALUES)) return bundle
+  const drawing = mayLackValues(bundle, catalogue) ? await store.drawingText(id, version) : undefined
+  if (!drawing?.includes(INPUT_VALUES)) return bundle
+  const { content, migration = { signed: content, changes: [], holds: [] } } = bundle
   const ignored = describeIgnoredValues(graphSchema.parse(JSON.parse(drawing)), content, catalogue)
   return ignored.length === 0 ? bundle : { ...bundle, migration: { ...migration, holds: [...migration.holds, ...ignored] } }
 }

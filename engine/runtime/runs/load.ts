@@ -6,9 +6,10 @@ import { bundleOfRun } from '../../protocol/attest/retry'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { keysOfVersion } from '../../protocol/deploy/approvers/key-changes'
 import type { Bundle } from '../../workflow/bundle/bundle'
+import { loadBundle } from '../../workflow/bundle/migrate-bundle'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
-import { loadDeployedBundle } from './held-version'
+import { withIgnoredValues } from './held-version'
 
 /** One version of a deployment with its terms. Versions are immutable. */
 export interface SignedVersion {
@@ -46,7 +47,8 @@ const versions = createLruCachePerDeps<Promise<LoadedVersion>>(1_000)
 export const loadVersion = (deps: LoadDeps, deployment: Hex, n: number): Promise<LoadedVersion> =>
   versions(deps.store).once(`${deployment}/${n}`, async () => {
     const signed = await loadSignedVersion(deps, deployment, n)
-    return { ...signed, bundle: await loadDeployedBundle(deps, { id: deployment, version: n }, signed.version) }
+    const bundle = loadBundle(signed.version.bundleText, deps.catalogue, signed.version.bundleId)
+    return { ...signed, bundle: await withIgnoredValues(deps, { id: deployment, version: n }, bundle) }
   })
 
 /** Loads a version’s keys and terms, through an LRU cache. */

@@ -3,11 +3,19 @@ import { portsOf } from '../compile/typed-inputs/read-input'
 import { expandGraph } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import { inputTextOf, rawInputValues } from '../graph/input-values'
-import type { BundleContent } from './bundle'
+import type { Bundle, BundleContent } from './bundle'
+
+/** Whether a bundle has an input at which its compiler may have left out a value. Most have none, which saves reading their graphs. */
+export const mayLackValues = ({ content, migration }: Bundle, catalogue: Catalogue): boolean =>
+  content.plan.steps.some(({ brick: id, version, config, inputs }) => {
+    const brick = findBrick(catalogue, id, version)
+    const unwired = Object.entries(brick ? portsOf(brick, config) : {}).filter(([name]) => !Object.hasOwn(inputs, name))
+    return unwired.some(([, { accepts, setting }]) => accepts[0] !== 'signal' && (setting === undefined || migration !== undefined))
+  })
 
 /**
  * Names the values that a stored graph gives an input, and that its signed bundle lacks. Compilers up to 0.6.0 left out a value that was not
- * text, such as 3000 without quotes, if the input was optional and the brick’s version was old.
+ * text, such as 3000 without quotes, if the input was optional.
  */
 export function describeIgnoredValues(graph: Graph, { plan }: BundleContent, catalogue: Catalogue): string[] {
   return expandGraph(graph).graph.nodes.flatMap((node) => {

@@ -6,7 +6,7 @@ import { isHeld, loadBundle } from '../../../workflow/bundle/migrate-bundle'
 import type { Catalogue } from '../../../workflow/compile/catalogue'
 import { compile } from '../../../workflow/compile/compile'
 import { createLruCachePerDeps } from '../../async/lru-cache'
-import { loadDeployedBundle } from '../../runs/held-version'
+import { withIgnoredValues } from '../../runs/held-version'
 import type { Check, HealthDeps } from './check'
 
 const cacheOf = createLruCachePerDeps<Promise<Problem[]>>(50_000)
@@ -31,8 +31,7 @@ async function readProblems(deps: HealthDeps, deployment: DeploymentActivity): P
     const bundle = loadBundle(await store.bundleText(bundleId), catalogue, bundleId)
     return { bundle, outdated: findCompileErrors(bundle, catalogue) }
   })
-  if (!shared.bundle.migration) return shared.outdated
-  const bundle = await loadDeployedBundle(deps, deployment, { bundleText: shared.bundle.text, bundleId })
+  const bundle = await withIgnoredValues(deps, deployment, shared.bundle)
   const { holds = [], changes = [] } = bundle.migration ?? {}
   if (isHeld(bundle))
     return [
