@@ -7,6 +7,7 @@ import { bundleOf, feedGraph, guardedGraph, type Installation, pressRun, termsOf
 import { earlierGraph, todaysBundle } from '@/engine/workflow/bundle/earlier-bundles.fixture'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
+import { readStoredGraph } from '../stored-graph'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
 
@@ -27,8 +28,8 @@ let guarded: Graph
 
 beforeAll(async () => {
   installation = await serveInstallation({ isRunning: false })
-  plain = feedGraph(installation.source.origin)
-  guarded = guardedGraph(installation.source.origin)
+  plain = readStoredGraph(feedGraph(installation.source.origin))
+  guarded = readStoredGraph(guardedGraph(installation.source.origin))
 }, 60_000)
 afterAll(() => installation.close())
 

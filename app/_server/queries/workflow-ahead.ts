@@ -54,11 +54,11 @@ export async function findWithUndeployedChanges(db: Database | Transaction, depl
 const MAX_CACHED = 50_000
 /** Versions and revisions never change, so each pair is compared once per process. */
 const cache = new Map<string, boolean>()
-const pairSchema = z.tuple([z.object({ now: graphSchema, was: graphSchema, upgradeGraph })])
+const pairSchema = z.tuple([z.object({ now: graphSchema, was: graphSchema })])
 
 /**
- * Compares the graphs with their custom bricks expanded and their bricks upgraded. Packing or unpacking a custom brick changes nothing that runs, but editing its
- * definition does.
+ * Compares the graphs with their custom bricks expanded and their bricks upgraded. Packing or unpacking a custom brick changes nothing
+ * that runs, but editing its definition does.
  */
 async function isAheadWhenExpanded(db: Database | Transaction, { id, version, revision }: Row): Promise<boolean> {
   const key = `${id} ${version} ${revision}`
