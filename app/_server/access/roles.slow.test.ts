@@ -5,6 +5,7 @@ import type { Graph } from '@/engine/core'
 import { secretCopyMessage, signInMessage } from '@/engine/core'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
+import { readStoredGraph } from '../stored-graph'
 import { member, proofBy, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
 import { refusingDatabase } from '../testing/refusing-database.fixture'
@@ -438,7 +439,7 @@ describe('a read-only link', () => {
     expect(await samplesFor(ed)).toEqual([graph.meta.samples, graph.meta.samples])
     expect(await samplesFor(vic)).toEqual([undefined, undefined])
     const guest = await guestOf(`workflow:${id}`)
-    expect((await guest.does('getWorkflow', { params: { id } })).graph).toEqual(plain)
+    expect((await guest.does('getWorkflow', { params: { id } })).graph).toEqual(readStoredGraph(plain))
   })
 
   test('shows no reply behind a secret, whoever made it', async () => {
