@@ -1,4 +1,4 @@
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
@@ -8,7 +8,9 @@ import { expect } from '@playwright/test'
 import { createPublicClient, type Hex, http } from 'viem'
 import type { DeploymentSummary, NodeOperator } from '@/app/_schemas'
 import { type Anvil, startAnvil } from '@/engine/adapters/evm'
+import { EXIT } from '@/engine/cli/command'
 import { feedAbi } from '@/engine/contracts/abi.gen'
+import type { Graph } from '@/engine/core'
 import { openFolder } from '@/engine/host/node/folder'
 import { createTestNode, type TestNode } from '@/engine/host/node/node-process.fixture'
 import packageJson from '@/package.json' with { type: 'json' }
@@ -18,6 +20,7 @@ import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
 import { previousRelease } from '../released/releases.fixture'
 import { counter } from './counter.fixture'
+import { type Restart, startWorkloads, type Workloads } from './upgrade-workloads.fixture'
 
 const CHAIN = 'eip155:31337'
 const root = path.resolve(import.meta.dirname, '../..')
@@ -27,6 +30,7 @@ let previous: string
 let folder: string
 let anvil: Anvil
 let instance: Instance
+let workloads: Workloads
 
 const previousVersion = findPreviousVersion() ?? ''
 test.skip(previousVersion === '', 'This clone lacks the commit of the previous release.')
@@ -41,10 +45,11 @@ test.beforeAll(async () => {
   for (const dir of [folder, path.join(folder, 'first')]) chmodSync(dir, 0o711)
   // The chain is external, so that a restore does not roll it back.
   anvil = await startAnvil({ blockTimeSeconds: 1, mixedMining: true })
+  workloads = await startWorkloads(anvil.url)
 })
 
 test.afterAll(async () => {
-  await Promise.all([...nodes.map((node) => node.close()), instance?.stop()])
+  await Promise.all([...nodes.map((node) => node.close()), instance?.stop(), workloads?.close()])
   await anvil?.stop()
   if (folder) rmSync(folder, { recursive: true, force: true })
 })
@@ -61,7 +66,12 @@ async function start(phat: string, home: string) {
   const PORT = instance ? new URL(instance.url).port : '0'
   await instance?.stop()
   const log = path.join(root, 'test-results/node-upgrade.log')
-  instance = await startInstance({ phat, home: path.join(folder, home), log, env: { CHAIN_RPC_URL: anvil.url, PORT } })
+  instance = await startInstance({
+    phat,
+    home: path.join(folder, home),
+    log,
+    env: { CHAIN_RPC_URL: anvil.url, PHAT_ALLOW_HOSTS: workloads.host, PORT },
+  })
 }
 
 const api = async (route: string) => (await fetch(`${instance.url}/api/v1/${route}`)).json()
@@ -72,13 +82,32 @@ async function addNode(name: string, owner: string) {
     execFileSync(process.execPath, [previous, 'node', 'init', '--dir', dir])
     return openFolder(dir)
   }
-  const node = createTestNode({ name, at: instance.url, rpc: { [CHAIN]: anvil.url }, owners: [owner], provideFolder })
+  const node = createTestNode({
+    name,
+    at: instance.url,
+    rpc: { [CHAIN]: anvil.url },
+    owners: [owner],
+    allow: [workloads.host],
+    provideFolder,
+  })
   nodes.push(node)
   await run(previous, 'first', 'operators', 'add', name, node.address)
   await node.start({ phat: previous })
 }
 
-test('a feed with state goes on while the installation and its nodes are upgraded, and the installation is rolled back', async () => {
+/** Verifies the evidence of a deployment’s settled runs. Returns the strikes other than lateness, and the runs that were not replayed. */
+async function examineRuns(deployment: Hex) {
+  const { runs }: { runs: { id: Hex }[] } = await api(`runs?deployment=${deployment}&status=settled&limit=200`)
+  for (const { id } of runs) writeFileSync(path.join(folder, id), JSON.stringify(await api(`runs/${id}/evidence`)))
+  const args = [PHAT, 'offences', '--json', ...runs.map(({ id }) => id)]
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
+  expect([EXIT.ok, EXIT.notReplayed], stdout + stderr).toContain(status)
+  const { strikes, notReplayed = [] }: { strikes: { kind: string }[]; notReplayed?: object[] } = JSON.parse(stdout)
+  return { strikes: strikes.filter(({ kind }) => kind !== 'late'), notReplayed }
+}
+
+test('feeds, a pay list and calls go on while the installation and its nodes are upgraded, and it can be rolled back', async () => {
+  test.setTimeout(1_800_000)
   const chain = createPublicClient({ transport: http(anvil.url), cacheTime: 0 })
   let feed: { address: Hex; abi: typeof feedAbi }
   const latestRound = async () => (await chain.readContract({ ...feed, functionName: 'latestRoundData' }).catch(() => [0n]))[0]
@@ -91,6 +120,13 @@ test('a feed with state goes on while the installation and its nodes are upgrade
     const operators = nodes.flatMap(({ name, address }) => ['--operator', `${name}=${address}`])
     const { stdout } = await asOwner(previous, 'deploy', file, ...operators, '--history', `${CHAIN}=full`, '--json')
     return JSON.parse(stdout).deployment
+  }
+  const restarts: Restart[] = []
+  async function restart(action: () => Promise<void>) {
+    const fromMs = Date.now()
+    await action()
+    restarts.push({ fromMs, untilMs: Date.now() })
+    await Promise.all([expectToContinue(), workloads.expectProgress()])
   }
   const copies = async () =>
     (await api('deployments')).deployments.flatMap(({ recovery }: DeploymentSummary) => recovery?.nodes.map(({ copy }) => copy))
@@ -110,24 +146,40 @@ test('a feed with state goes on while the installation and its nodes are upgrade
     await run(previous, 'first', 'backup', 'before-upgrade.backup')
   })
 
+  const deployed = await test.step('it also runs a price feed, a pay list and a webhook’s calls', async () => {
+    function deployGraph(graph: Graph) {
+      writeFileSync(path.join(folder, 'workflow.json'), JSON.stringify(graph))
+      return deploy('workflow.json')
+    }
+    const ids = await workloads.deploy(instance.url, deployGraph)
+    await workloads.expectProgress()
+    return ids
+  })
+
   await test.step('after the installation’s upgrade, the old nodes also keep the deployment that has never run', async () => {
-    await start(PHAT, 'first')
-    await expectToContinue()
-    await expect.poll(copies).toEqual(Array(8).fill('confirmed'))
-    expect((await asOwner(PHAT, 'deployments')).stderr).toContain('2 of 2 deployments on nodes would survive')
+    await restart(() => start(PHAT, 'first'))
+    await expect.poll(copies).toEqual(Array(20).fill('confirmed'))
+    expect((await asOwner(PHAT, 'deployments')).stderr).toContain('5 of 5 deployments on nodes would survive')
     expect(await countBehind()).toBe(previousRelease.version === packageJson.version ? 0 : 4)
   })
 
   for (const node of nodes)
-    await test.step(`${node.name} is upgraded`, async () => {
-      await node.stop()
-      await node.start()
-      await expectToContinue()
-    })
+    await test.step(`${node.name} is upgraded, and the committee settles`, () => restart(() => node.stop().then(() => node.start())))
 
-  await test.step('the upgraded nodes confirm both deployments again', async () => {
+  await test.step('the upgraded nodes confirm all deployments again', async () => {
     expect(await countBehind()).toBe(0)
-    await expect.poll(copies).toEqual(Array(8).fill('confirmed'))
+    await expect.poll(copies).toEqual(Array(20).fill('confirmed'))
+  })
+
+  await test.step('the price feed missed no round except during a restart', async () =>
+    expect.soft(await workloads.findMissedRounds(restarts)).toEqual([]))
+
+  await test.step('the chain shows each order and each row once', () => workloads.expectEachPaidOnce())
+
+  await test.step('the evidence verifies, and disproves no member', async () => {
+    for (const id of [deployed.payList, deployed.orders]) expect.soft(await examineRuns(id)).toEqual({ strikes: [], notReplayed: [] })
+    // The price feed has corrected bricks, so its runs on the previous release need not replay.
+    expect.soft((await examineRuns(deployed.priceFeed)).strikes).toEqual([])
   })
 
   await test.step('the previous release restores the backup, and continues with the newer nodes', async () => {

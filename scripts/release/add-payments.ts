@@ -36,7 +36,7 @@ const singlePayment = (safe: TestSafe) =>
   )
 
 /** Has a Safe execute the setup files of a deployment’s jobs. */
-export async function grantJobs({ client }: Running, safe: TestSafe, id: string): Promise<void> {
+export async function grantJobs({ client }: Pick<Running, 'client'>, safe: TestSafe, id: string): Promise<void> {
   const { grants } = await client.getSafeGrants({ params: { id } })
   for (const { kind, text } of grants.flatMap(({ files }) => files)) if (kind === 'setup') await safe.exec(...importBatchFile(text))
 }

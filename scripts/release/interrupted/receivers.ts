@@ -12,6 +12,7 @@ export const RECEIVERS = {
   held: `0x${'27'.repeat(20)}`,
   once: `0x${'28'.repeat(20)}`,
   rearmed: `0x${'29'.repeat(20)}`,
+  orders: `0x${'2a'.repeat(20)}`,
 } as const
 
 /** `logs` emits the data of each call, so that a test can count the calls. */
