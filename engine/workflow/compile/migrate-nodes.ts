@@ -6,6 +6,7 @@ import { INPUT_VALUES } from '../graph/input-values'
 import { applyUpgrades } from '../graph/upgrade'
 import { type Catalogue, findBrick } from './catalogue'
 import { runOrder } from './order'
+import { reachOfChanges } from './reach-of-changes'
 import { guessOutputs, typeOf } from './resolve'
 import { hasRunsWithin, runTimesOf } from './run-times'
 import { constantsAt, findMisreadConstants, findMisreadInputs, withConstants } from './typed-inputs'
@@ -25,6 +26,8 @@ export type NodeMigration = Verdict & {
 type Wiring = Omit<StoredBrick, 'version' | 'settings'>
 
 const NO_WIRING: Wiring = { inputs: {}, constants: {}, isWired: () => false, hasRunsWithin: () => undefined }
+
+const OTHER_BRANCH = 'It may now fail on other data, so a brick that handles its failure can give another result.'
 
 /** Whether a node or step has an earlier version of a brick in the catalogue. */
 export const isOutdated = ({ brick, version }: Pick<GraphNode, 'brick' | 'version'>, catalogue: Catalogue): boolean =>
@@ -101,9 +104,11 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
     for (const [port, type] of Object.entries(config ? guessOutputs(brick, config, inputs) : {})) types.set(`${id}.${port}`, type)
   }
 
-  const critical = nodesBeforeRepeatableWork(bricks, incoming)
-  return [...migrations.values()].map((migration) => {
-    const mayRepeatWork = migration.verdict === 'corrected' && critical.has(migration.node)
+  const reach = reachOfChanges(nodes, bricks, incoming)
+  return [...migrations.values()].map((own) => {
+    const choosesBranch = own.verdict === 'same' && reach.choosesBranch(own.node)
+    const migration: NodeMigration = choosesBranch ? { ...own, verdict: 'corrected', change: OTHER_BRANCH } : own
+    const mayRepeatWork = migration.verdict === 'corrected' && reach.leadsToHarm(migration.node)
     return { ...migration, needsConfirmation: nodes.has(migration.node) && (migration.needsConfirmation || mayRepeatWork) }
   })
 }
@@ -120,20 +125,6 @@ function schedulesRunsWithin(trigger: Brick | undefined, settings: GraphNode['co
   const isValid = config && (trigger.check?.({ config, inputs: {} }) ?? []).every(({ severity }) => severity === 'warning')
   const times = isValid ? runTimesOf(trigger, config) : undefined
   return times && hasRunsWithin(times, spanMs)
-}
-
-/** Whether a brick is a write or an effect that must not be repeated with a corrected value. */
-export const isHarmfulIfRepeated = ({ kind, acceptsCorrections }: Brick): boolean =>
-  (kind === 'settle' || kind === 'effect') && !acceptsCorrections
-
-/** Returns the writes and effects that a corrected value or id could repeat or change, and every node that they depend on. */
-function nodesBeforeRepeatableWork(bricks: ReadonlyMap<string, Brick | undefined>, incoming: ReadonlyMap<string, Wire[]>): Set<string> {
-  const idsWhere = (test: (brick: Brick) => boolean) => [...bricks].flatMap(([id, brick]) => (brick && test(brick) ? [id] : []))
-  const work = idsWhere(isHarmfulIfRepeated)
-  // A brick that stops the run decides about every write, without a wire.
-  const before = new Set(work.length > 0 ? [...work, ...idsWhere(({ flow }) => Boolean(flow?.stopsRun))] : [])
-  for (const id of before) for (const { from } of incoming.get(id) ?? []) before.add(from.node)
-  return before
 }
 
 /** Reports each change that the owner must confirm, with the fix that does so. Code: `brick_changed`. */
