@@ -25,8 +25,13 @@ it.each([
   expect(migrate(storedAt(version, settings)).verdict).toBe(verdict)
 })
 
-it('is the same as text if the field of a record is no JSON number', () => {
-  expect(migrate(storedAt(6, { path: '$.id', as: 'text' }, { inputs: { json: 'record{id:text}' } })).verdict).toBe('same')
+it.each([
+  ['record{id:text}', 'same'],
+  ['record{id:text?}', 'same'],
+  ['record{id:json}', 'corrected'],
+  ['record{id:json?}', 'corrected'],
+])('as text, the field of a %s is %s', (json, verdict) => {
+  expect(migrate(storedAt(6, { path: '$.id', as: 'text' }, { inputs: { json } })).verdict).toBe(verdict)
 })
 
 it('writes out the example path and the empty list of the versions that had them', () => {

@@ -1,4 +1,4 @@
-import { keysOfPath, type Migrate, type StoredBrick } from '../kit'
+import { keysOfPath, type Migrate, type StoredBrick, withoutOption } from '../kit'
 import { describeClockChange } from '../kit/confirmed/migrate-times'
 import { jsonSelectConfig } from './config'
 import { typeAt } from './value-type'
@@ -21,7 +21,7 @@ function changesOf({ version, settings, inputs }: StoredBrick): string[] {
   const { path, as, take, totals, confirmed } = config
   const mayWriteNumber = confirmed
     ? confirmed.value.as === 'text' && confirmed.value.type === 'number'
-    : as === 'text' && typeAt(inputs.json, keysOfPath(path)).kind === 'json'
+    : as === 'text' && withoutOption(typeAt(inputs.json, keysOfPath(path)))?.kind === 'json'
   const mayVisitMembers = take !== 'one' && /[*?]|\.\./.test(path)
   const leavesOutTotals = as === 'decimal' && take === 'all' && totals === 'leave-out'
   return [

@@ -7,13 +7,10 @@ const [TOKEN, OTHER] = [`0x${'70'.repeat(20)}`, `0x${'71'.repeat(20)}`]
 const LIST = { job: 'payouts', forEach: true, idField: 'id', calls: [{ action: 'transfer', contract: TOKEN, decimals: 6 }] }
 
 it.each([
-  [LIST, [], 'same'],
-  [LIST, ['failed'], 'same'],
-  [{ ...LIST, maxItems: 5 }, [], 'reinterpreted'],
-  [LIST, ['delivered'], 'reinterpreted'],
+  [LIST, [], 'reinterpreted'],
   [{ job: 'rent' }, ['delivered'], 'same'],
   [{ job: 'rent' }, ['summary'], 'reinterpreted'],
-])('judges version 1 (%#) by what relied on all or nothing', (settings, wired, verdict) => {
+])('judges version 1 (%#) by whether it pays a list or has a wired summary', (settings, wired, verdict) => {
   expect(migrate(storedAt(1, settings, { wired }))).toMatchObject({ verdict, settings })
 })
 

@@ -31,13 +31,11 @@ function migrateSettings(stored: StoredBrick): Migration {
   return { ...verdictOf(change), settings: { ...settings, confirmedList: checkingAssets(config.confirmedList, others) } }
 }
 
-/** Says which settings and wires relied on version 1 paying all or nothing. */
-function describeAllOrNothing({ forEach, maxItems }: SafeCallsConfig, { isWired }: StoredBrick): string {
+/** Says how version 1 differs. Its owner may have paid a refused list by hand, so no list goes on without a new signature. */
+function describeAllOrNothing({ forEach }: SafeCallsConfig, { isWired }: StoredBrick): string {
   return [
-    forEach && maxItems !== undefined && `A list of more than ${maxItems} items paid nothing. It is now paid in several transactions.`,
     forEach &&
-      ['delivered', 'transaction'].some(isWired) &&
-      'The items of a list are now paid independently, so “delivered” no longer means that all are paid.',
+      'A list that was too long, or had an invalid row, paid nothing. Each valid row is now paid, so remove any that you have paid in another way.',
     isWired('summary') && '“summary” now also reports failures, so a step that needs a payment must wait for “delivered”.',
   ]
     .filter(Boolean)

@@ -29,7 +29,8 @@ export const migrate: Migrate = ({ version, settings, inputs: wires }) => {
     // Both formats write an absent value as null, and no format writes it as nothing.
     const canSetFormat = piece.format === 'json' || type.kind !== 'optional'
     if (wasSorted && canSetFormat) return { ...piece, format: 'canonical' }
-    if (/\bjson\b/.test(contents)) changes.add(PLAIN_DIGITS)
+    // A record’s value can have JSON fields that its type does not declare.
+    if (/\b(?:json|record)\b/.test(contents)) changes.add(PLAIN_DIGITS)
     if (hadUnixTimes && canSetFormat) return { ...piece, format: 'json' }
     if (wasSorted || hadUnixTimes) changes.add(OPTIONAL_PARTS)
     return piece
