@@ -32,7 +32,6 @@ export default defineBrick({
     afterWrite: () => WRITTEN,
     rearmedState: ({ rearm }) => (rearm ? PASSED : undefined),
     writesOnce: true,
-    countsSignedCalls: true,
     accumulatingOutputs: [],
   },
   flow: {

@@ -13,15 +13,14 @@ export interface StateTraits<Config> {
   acceptsLateRuns?(inputs: readonly string[]): boolean
   /** Set if the brick averages its input over time. A sample then counts whether or not its run’s feed write is delivered. */
   averages?: true
-  /** Set if what follows the brick is written at most once, until the brick is re-armed. */
+  /**
+   * Set if what follows the brick is written at most once, until the brick is re-armed. A call counts as made once it is signed, wherever
+   * waiting for it would hold up or repeat other work. The engine retries a call that fails, and it becomes an open item if it is never
+   * delivered.
+   */
   writesOnce?: true
   /** For such a brick: the state to store when a false condition rules out all that follows it. Undefined if it is never re-armed. */
   rearmedState?(config: Config): Value | undefined
-  /**
-   * For such a brick: set if a call counts as made once it is signed, wherever waiting for it would hold up or repeat other work. The engine
-   * retries a call that fails, and it becomes an open item if it is never delivered.
-   */
-  countsSignedCalls?: true
   /** Set if the brick exists to prevent a repeated call. Later runs then wait for every call of its workflow, even if the state is unchanged. */
   preventsRepeats?: true
   /** For such a brick: its setting `confirmations`, after which the workflow’s writes count as final. Undefined leaves that to the chain. */

@@ -12,7 +12,6 @@ export interface WriteTracker {
   writesOnce: boolean
   /** The state in which the step passes again, if a false condition re-arms it. */
   rearmedState: Value | undefined
-  countsSignedCalls: boolean
   /** Whether the workflow has a write or effect that does not depend on the step. */
   hasOtherOutputs: boolean
   /** The writes that depend on the step or, if there are none, the effects. */
@@ -22,12 +21,7 @@ export interface WriteTracker {
 /** Returns the steps of a plan that must know what was written. `steps` are in run order. */
 export const writeTrackersOf = cachePerPlan((steps, catalogue): readonly WriteTracker[] =>
   steps.flatMap((step) => {
-    const {
-      afterWrite,
-      rearmedState,
-      writesOnce = false,
-      countsSignedCalls = false,
-    } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
+    const { afterWrite, rearmedState, writesOnce = false } = findBrick(catalogue, step.brick, step.version)?.state ?? {}
     if (!afterWrite) return []
     const after = new Set([step.id])
     for (const { id, inputs } of steps) if (Object.values(inputs).some(({ node }) => after.has(node))) after.add(id)
@@ -39,7 +33,6 @@ export const writeTrackersOf = cachePerPlan((steps, catalogue): readonly WriteTr
         afterWrite,
         writesOnce,
         rearmedState: rearmedState?.(step.config),
-        countsSignedCalls,
         hasOtherOutputs: outputsOf(steps).some((id) => !after.has(id)),
         outputs: writes.length > 0 ? writes : idsOf('effect'),
       },

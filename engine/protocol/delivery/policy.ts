@@ -77,7 +77,7 @@ export function deliveryPolicyOf({ content, terms, ...input }: PolicyInput, cata
   }
   // A run sends its messages even if its writes fail, so a message that must not repeat needs the state to be stored by then.
   const hasOnceMessage = trackers.some(
-    ({ countsSignedCalls, outputs }) => countsSignedCalls && outputs.some((id) => !content.settlements.some(({ node }) => node === id)),
+    ({ writesOnce, outputs }) => writesOnce && outputs.some((id) => !content.settlements.some(({ node }) => node === id)),
   )
   // Only a later run can make good these writes if they are lost, and the stored state would keep it from doing so. That run also
   // repeats such a message, which the compiler warns of (`checkOnceMessages`).
@@ -140,9 +140,7 @@ function reasonOfCall({ node, chain, isFeed }: Write, workflow: Workflow): Deliv
 
 /** Whether waiting for a call would hold up work that does not depend on it, or miss the run in which its condition is false. */
 const recordsCalls = ({ trackers }: Workflow): boolean =>
-  trackers.some(
-    ({ countsSignedCalls, hasOtherOutputs, rearmedState }) => countsSignedCalls && (hasOtherOutputs || rearmedState !== undefined),
-  )
+  trackers.some(({ writesOnce, hasOtherOutputs, rearmedState }) => writesOnce && (hasOtherOutputs || rearmedState !== undefined))
 
 /** Such a workflow could top up a balance twice. Waiting would not change what a queued run reads as of its trigger’s time. */
 function readsCalledChain({ state, isQueued, chainsRead, chainsReadAtHead, writes }: Workflow): boolean {

@@ -122,7 +122,7 @@ function keyOf(step: Step, steps: readonly Step[], { wires }: Graph): Frequency[
 function countedOutputsOf(guard: Step, steps: readonly Step[]): Step[] {
   const behind = steps.filter(({ before }) => before.has(guard))
   if (behind.some(isWrite)) return behind.filter(isWrite)
-  const countsMessages = guard.brick.state?.countsSignedCalls || !steps.some(isWrite)
+  const countsMessages = guard.brick.state?.writesOnce || !steps.some(isWrite)
   return countsMessages ? behind.filter(({ brick }) => brick.kind === 'effect') : []
 }
 

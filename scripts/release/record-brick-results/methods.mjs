@@ -52,6 +52,7 @@ export const CURRENT_PATHS = {
   reads: 'state.reads',
   preventsRepeats: 'state.preventsRepeats',
   writesOnce: 'state.writesOnce',
+  'state.countsSignedCalls': 'state.writesOnce',
   stops: 'flow.stopsRun',
   awaitedInput: 'flow.awaitedInput',
   itemUse: 'data.itemUse',

@@ -6,7 +6,7 @@ import { nodesBefore } from './nodes-before'
 
 /** Warns of a message that can be sent again although it is behind Only once. Code: `message_may_repeat`. */
 export function checkOnceMessages(nodes: readonly ResolvedNode[], afterWrites: ReadonlyMap<string, string>): Diagnostic[] {
-  if (!nodes.some(countsMessages)) return []
+  if (!nodes.some(writesOnce)) return []
   const messages = nodes.filter(({ brick }) => brick.kind === 'effect' && isCallOrMessageBrick(brick))
   const besideWrites = messages.filter(({ node }) => !afterWrites.has(node.id))
   return [...checkLostWrites(besideWrites, nodes), ...checkUncountedMessages(messages, nodes, afterWrites)]
@@ -24,7 +24,7 @@ function checkLostWrites(messages: readonly ResolvedNode[], nodes: readonly Reso
     return guard ? [{ write, guard }] : []
   })
   return messages.flatMap((message): Diagnostic[] => {
-    const once = nodesBefore(message, nodes).find(countsMessages)
+    const once = nodesBefore(message, nodes).find(writesOnce)
     const repeated = repeatedWrites.find(({ write }) => canRunTogether(of(message), of(write)))
     if (!once || !repeated) return []
     const { write, guard } = repeated
@@ -49,7 +49,7 @@ function checkUncountedMessages(
   const beforeCountable = new Set(countable.flatMap((output) => nodesBefore(output, nodes)))
   return messages.flatMap((message): Diagnostic[] => {
     const write = afterWrites.get(message.node.id)
-    const once = nodesBefore(message, nodes).find((one) => countsMessages(one) && !beforeCountable.has(one))
+    const once = nodesBefore(message, nodes).find((one) => writesOnce(one) && !beforeCountable.has(one))
     if (!write || !once) return []
     return [
       {
@@ -62,7 +62,7 @@ function checkUncountedMessages(
   })
 }
 
-const countsMessages = ({ brick }: ResolvedNode): boolean => brick.state?.countsSignedCalls === true
+const writesOnce = ({ brick }: ResolvedNode): boolean => brick.state?.writesOnce === true
 
 /** Returns the brick because of which a lost write is left to the next run: Only once before a feed, or Perform once. */
 function guardThatRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[]): ResolvedNode | undefined {
@@ -70,7 +70,7 @@ function guardThatRepeats(write: ResolvedNode, nodes: readonly ResolvedNode[]): 
   // Perform once must see the result of every call of its workflow, even of one that does not depend on it.
   if (!write.brick.settle?.feed) return performOnce
   const before = nodesBefore(write, nodes)
-  const once = before.find(({ brick }) => brick.state?.writesOnce)
+  const once = before.find(writesOnce)
   // A feed that depends on no state stores the run’s state as soon as it is signed.
   return once ?? (before.some(({ brick }) => brick.stateful) ? performOnce : undefined)
 }

@@ -27,7 +27,7 @@ export function checkUntrackedWrites(nodes: readonly ResolvedNode[], targets: Gr
   }
   // A call or message that is lost becomes an open item, from which it can be made again. A feed write cannot.
   const leavesOpenItem = (tracker: ResolvedNode) =>
-    tracker.brick.state?.countsSignedCalls && !writes.some(({ write, before }) => before.includes(tracker) && write.brick.settle?.feed)
+    tracker.brick.state?.writesOnce && !writes.some(({ write, before }) => before.includes(tracker) && write.brick.settle?.feed)
   const awaitingDelivery = trackers.filter((tracker) => !countsWhenSigned(tracker) && !leavesOpenItem(tracker))
   return writes.flatMap(({ write, before }): Diagnostic[] => {
     const tracker = awaitingDelivery.find((one) => !before.includes(one))
