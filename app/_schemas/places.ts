@@ -215,7 +215,6 @@ export const tryBrickSchema = z.discriminatedUnion('ok', [
           z.object({
             title: z.string(),
             settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
-            version: z.int().exactOptional().meta({ description: 'A newer version of the brick, which takes the same settings.' }),
           }),
         )
         .readonly()

@@ -36,8 +36,6 @@ import { resultsIn, resultsOf } from './result-ports'
 
 const WEI_DECIMALS = 18
 
-const FALLBACK = { readsTypedText: true }
-
 /** The block time in ms of chains that are faster than Ethereum. */
 const BLOCK_MS: Readonly<Record<string, number>> = { 'eip155:10': 2_000, 'eip155:137': 2_000, 'eip155:8453': 2_000, 'eip155:42161': 250 }
 const SLOWEST_BLOCK_MS = 12_000
@@ -101,7 +99,7 @@ export default defineBrick({
     ...(config.mode === 'balance' ? checkEvmAddress('account', config.account, { needed: inputs.account === undefined }) : []),
     ...checkBlock(config),
     ...checkPoolRead(config),
-    ...checkFallback(config, config.mode === 'block' ? 'decimal' : valueType(config), FALLBACK),
+    ...checkFallback(config, config.mode === 'block' ? 'decimal' : valueType(config)),
     ...checkAnswer(config),
     ...checkArgumentScale(config, inputs),
     ...checkWiredTimes(config, inputs),
@@ -142,7 +140,7 @@ export default defineBrick({
       return config.mode === 'block' ? block : { value: await readAt(host.chain, config, context, pinned), ...block }
     }
     const fallbackTypes = config.mode === 'block' ? { block: 'decimal' } : { value: valueType(config) }
-    const outputs = await orFallback({ config, nowMs, explain }, fallbackTypes, read, FALLBACK)
+    const outputs = await orFallback({ config, nowMs, explain }, fallbackTypes, read)
     return { ...resultsIn(config, outputs.value), ...outputs }
   },
 })

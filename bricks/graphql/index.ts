@@ -31,7 +31,6 @@ import { buildRequest, variablesOf } from './request'
 import { readData } from './response'
 
 const IN_PAGES = { partialList: ['all'] }
-const TYPED_FALLBACK = { readsTypedText: true }
 
 export default defineBrick({
   id: 'graphql',
@@ -59,7 +58,7 @@ export default defineBrick({
     ...checkQuery(config.query),
     ...checkHeaders(config.headers),
     ...checkAuth(config),
-    ...checkFallback(config, 'json', TYPED_FALLBACK),
+    ...checkFallback(config, 'json'),
     ...checkAccess(config),
   ],
   source: { identity: ({ url }) => identityOfUrl(url), endpoints: ({ url }) => [{ url }] },
@@ -111,7 +110,7 @@ export default defineBrick({
       })
       return { data }
     }
-    return orFallback(context, { data: 'json' }, fetchData, TYPED_FALLBACK)
+    return orFallback(context, { data: 'json' }, fetchData)
   },
 })
 

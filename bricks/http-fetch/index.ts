@@ -17,8 +17,6 @@ import { codes } from './codes'
 import { httpFetchConfig } from './config'
 import { migrate } from './migrate'
 
-const TYPED_FALLBACK = { readsTypedText: true }
-
 export default defineBrick({
   id: 'http-fetch',
   version: 7,
@@ -60,11 +58,7 @@ export default defineBrick({
     if (isPaged(config)) return { body: 'json', status: 'decimal' }
     return config.expect === 'json' ? { body: 'json', status: 'decimal', text: 'text' } : { text: 'text', status: 'decimal' }
   },
-  check: ({ config, inputs }) => [
-    ...checkSettings(config, inputs.body !== undefined, TYPED_FALLBACK),
-    ...checkCount(config),
-    ...checkAccess(config),
-  ],
+  check: ({ config, inputs }) => [...checkSettings(config, inputs.body !== undefined), ...checkCount(config), ...checkAccess(config)],
   source: {
     identity: ({ url }) => identityOfUrl(url),
     plainTextSetting: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
@@ -92,7 +86,7 @@ export default defineBrick({
     const reading = readingOf(context)
     const http = withAccess(host.http, config, { offersRedirects: true, errorRules: errorRulesOf(config) })
     const fetchReply = () => fetchChecked(config, buildRequest(config, plainInputsOf(inputs), reading), senderOf(http, config), reading)
-    return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, fetchReply, TYPED_FALLBACK)
+    return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, fetchReply)
   },
 })
 

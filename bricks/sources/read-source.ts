@@ -4,11 +4,11 @@ import { withAccess } from '../kit/access/with-access'
 import { readConfirmed } from '../kit/confirmed/read-confirmed'
 import type { Source } from '../kit/confirmed/source'
 import { fetchChecked } from '../kit/fetch/fetch-checked'
-import type { PageReading } from '../kit/fetch/page-request'
 import { buildRequest } from '../kit/fetch/request'
 import { senderOf } from '../kit/fetch/send'
 import { parseOpeningHours } from '../kit/hours/parse'
 import { isOpenAt } from '../kit/hours/schedule'
+import type { Reading } from '../kit/reading'
 import { announcedWaitOf, isAnnounced } from '../kit/sources/announced'
 import { checkGuards } from '../kit/sources/check-guards'
 import { combineRows } from '../kit/sources/combine-rows'
@@ -50,8 +50,7 @@ export async function readSource(listed: ListedSource, { host, nowMs, config }: 
     const hours = guards.openingHours ? parseOpeningHours(guards.openingHours) : undefined
     if (hours && !isOpenAt(hours, nowMs)) return { ...base, state: 'closed' }
     const settings = fetchSettingsOf(listed)
-    const reading: PageReading = {
-      writesExponents: true,
+    const reading: Reading = {
       itemUses: [confirmed.rows?.take === 'all' ? 'sums' : 'picks'],
       explain: (remark) => remarks.push(remark),
     }

@@ -5,7 +5,6 @@ import {
   checkHeaders,
   checkUrl,
   compilePath,
-  type FallbackOptions,
   Fault,
   keysInFields,
   keysInJson,
@@ -15,7 +14,7 @@ import type { HttpFetchConfig } from './config'
 import { countsItems } from './page-settings'
 
 /** Reports invalid settings. `bodyWired` says whether the body input is wired. */
-export function checkSettings(config: HttpFetchConfig, bodyWired: boolean, fallback?: FallbackOptions): ConfigIssue[] {
+export function checkSettings(config: HttpFetchConfig, bodyWired: boolean): ConfigIssue[] {
   return [
     ...checkUrl(config.url, 'url'),
     ...checkHeaders(config.headers),
@@ -26,7 +25,7 @@ export function checkSettings(config: HttpFetchConfig, bodyWired: boolean, fallb
     ...checkPages(config),
     ...checkAuth(config),
     ...checkSignedForm(config),
-    ...checkFallback(config, config.expect, fallback),
+    ...checkFallback(config, config.expect),
   ]
 }
 

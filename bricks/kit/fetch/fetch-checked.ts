@@ -3,10 +3,10 @@ import { findErrorBody, withoutEmptyErrors } from '../http/error-body'
 import { parseJsonReply } from '../http/json-reply'
 import { withValueAt } from '../json/json-fields'
 import { parseResponse } from '../json-text/parse-response'
+import type { Reading } from '../reading'
 import { asWarning } from '../warning'
 import { type HttpFetchConfig, pageLimit } from './config'
 import { findIncompleteSign, findMoreFlag, findMorePages } from './more-pages'
-import type { PageReading } from './page-request'
 import { readList } from './read-list'
 import { readReply } from './reply'
 
@@ -19,7 +19,7 @@ type Send = (request: HttpRequest) => Promise<HttpReply>
  * Fetches a reply or all its pages, and refuses error bodies and partial lists.
  * @throws {Fault} `http_error_body`, `more_pages`, `list_incomplete`, and the faults of `readList`.
  */
-export async function fetchChecked(config: HttpFetchConfig, request: HttpRequest, send: Send, reading: PageReading): Promise<Fetched> {
+export async function fetchChecked(config: HttpFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
   if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, reading)
   const reply = await send({ ...request, keepPagingHeaders: true })
   const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
@@ -40,7 +40,7 @@ export async function fetchChecked(config: HttpFetchConfig, request: HttpRequest
   return { ...(body === undefined ? {} : { body }), status: String(reply.status), text: reply.body }
 }
 
-async function fetchPages(config: HttpFetchConfig, first: HttpRequest, send: Send, reading: PageReading): Promise<Fetched> {
+async function fetchPages(config: HttpFetchConfig, first: HttpRequest, send: Send, reading: Reading): Promise<Fetched> {
   const { items, last } = await readList(config, first, {
     send,
     reading,

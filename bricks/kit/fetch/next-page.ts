@@ -1,8 +1,9 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '..'
+import { withPlainNumbers } from '../json/plain-numbers'
 import type { Query } from '../standards/url/query'
 import { parseUrl, tryParseUrl, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
-import { buildPageRequest, type PageReading, spelledForPage } from './page-request'
+import { buildPageRequest } from './page-request'
 
 interface Page {
   body: Json
@@ -11,9 +12,8 @@ interface Page {
 }
 
 /** Returns the link or cursor of the next page, or undefined at the end of the list. @throws {Fault} `next_page_unknown`. */
-export function nextPage(config: HttpFetchConfig, page: Page, reading: PageReading): string | undefined {
-  const nextPointer =
-    config.pages === 'header' ? nextLinkInHeader(page.headers.link) : nextPointerInBody(config.nextPath ?? '', page.body, reading)
+export function nextPage(config: HttpFetchConfig, page: Page): string | undefined {
+  const nextPointer = config.pages === 'header' ? nextLinkInHeader(page.headers.link) : nextPointerInBody(config.nextPath ?? '', page.body)
   if (nextPointer !== undefined) return nextPointer === '' || nextPointer === config.endCursor ? undefined : nextPointer
   if (!page.isFirst || config.noNext === 'whole') return undefined
   const place = config.pages === 'header' ? 'The reply has no Link header' : `Nothing is at “${config.nextPath}” of the first page`
@@ -24,12 +24,12 @@ export function nextPage(config: HttpFetchConfig, page: Page, reading: PageReadi
 }
 
 /** Returns an empty string if the source says that there is no next page, and undefined if it says nothing. */
-function nextPointerInBody(path: string, body: Json, reading: PageReading): string | undefined {
+function nextPointerInBody(path: string, body: Json): string | undefined {
   const found = compilePath(path).select(body)
   const [next] = found
   if (next === undefined) return undefined
   if (found.length === 1 && (next === null || next === false)) return ''
-  const text = found.length === 1 ? decimalLiteral(spelledForPage(next, reading)) : undefined
+  const text = found.length === 1 ? decimalLiteral(withPlainNumbers(next)) : undefined
   // A numeric cursor of 0 marks the end.
   if (text !== undefined) return text === '0' ? '' : text
   throw new Fault('next_page_unknown', `What is at “${path}” of the page is neither one link nor one cursor.`, {
@@ -57,14 +57,9 @@ export function nextLinkInHeader(header: string | undefined): string | undefined
 }
 
 /** The request of the page that `next` names. @throws {Fault} `page_elsewhere`. */
-export function linkedPage(
-  config: HttpFetchConfig,
-  request: HttpRequest,
-  next: string | undefined,
-  reading: PageReading,
-): HttpRequest | undefined {
+export function linkedPage(config: HttpFetchConfig, request: HttpRequest, next: string | undefined): HttpRequest | undefined {
   if (next === undefined) return undefined
-  if (config.pages === 'cursor') return buildPageRequest(config, request, next, reading)
+  if (config.pages === 'cursor') return buildPageRequest(config, request, next)
   const from = parseUrl(request.url)
   const url = tryParseUrl(next, from)
   if (!url || url.origin !== from.origin || url.username !== '' || url.password !== '')

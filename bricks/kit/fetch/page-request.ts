@@ -1,26 +1,17 @@
 import { badInput, type HttpRequest, isLosslessNumber, type Json, parseLossless, writeJson } from '..'
 import { withPlainNumbers } from '../json/plain-numbers'
-import type { Reading } from '../reading'
 import { formatQuery, parseQuery, type Query, setFields } from '../standards/url/query'
 import { parseUrl, withQuery } from '../standards/url/url'
 import type { HttpFetchConfig } from './config'
 
-export interface PageReading extends Reading {
-  /** Sources writes a very large or small number in a cursor or a paged body with an exponent, whereas HTTP fetch writes plain digits. */
-  writesExponents?: true
-}
-
-/** Returns JSON with its numbers as the request for a page spells them. */
-export const spelledForPage = (json: Json, { writesExponents }: PageReading): Json => (writesExponents ? json : withPlainNumbers(json))
-
 /** Builds the request for another page, with its number, offset or cursor in the query or the body. @throws {Fault} `bad_input`. */
-export function buildPageRequest(config: HttpFetchConfig, request: HttpRequest, page: string | number, reading: PageReading): HttpRequest {
+export function buildPageRequest(config: HttpFetchConfig, request: HttpRequest, page: string | number): HttpRequest {
   const name = config.pageParam || (config.pages === 'offset' ? 'offset' : 'page')
   const fields: Query = [[name, String(page)]]
   if (config.pageIn !== 'body') return { ...request, url: withQuery(parseUrl(request.url), fields).href }
   if (config.bodyAs === 'form') return { ...request, body: formatQuery(setFields(parseQuery(request.body ?? ''), fields)) }
   const json = withField(parseLossless(request.body || '{}'), name.split('.'), page)
-  const body = writeJson(spelledForPage(json, reading))
+  const body = writeJson(withPlainNumbers(json))
   return { ...request, body, headers: { 'content-type': 'application/json', ...request.headers } }
 }
 

@@ -12,7 +12,7 @@ import {
 import { withoutRepeats } from '../http/repeated-items'
 import { type HttpFetchConfig, pageLimit } from './config'
 import { linkedPage, nextPage } from './next-page'
-import { buildPageRequest, type PageReading } from './page-request'
+import { buildPageRequest } from './page-request'
 
 /** A reply with its body parsed. */
 export interface Page extends Pick<HttpReply, 'status' | 'headers'> {
@@ -33,7 +33,6 @@ export async function readPages(
   config: HttpFetchConfig,
   first: HttpRequest,
   read: (request: HttpRequest) => Promise<Page>,
-  reading: PageReading,
 ): Promise<PagedList> {
   const pages: Json[][] = []
   let received = 0
@@ -42,7 +41,7 @@ export async function readPages(
   const requestedPages = new Set<string>()
   const seen = new Set<string>()
   let isShort = false
-  let request = indexedPageRequest(config, first, { page: 0, items: 0 }, reading)
+  let request = indexedPageRequest(config, first, { page: 0, items: 0 })
   for (let page = 1; ; page++) {
     requestedPages.add(keyOf(request))
     const { body, headers } = await read(request)
@@ -61,8 +60,8 @@ export async function readPages(
     const count = total !== undefined && received >= total ? countOf(pages) : received
     if (total !== undefined && count >= total) return count === total ? { pages } : throwCountMismatch(config, total, count)
     const next = isPagedByIndex(config)
-      ? found.length > 0 && indexedPageRequest(config, request, { page, items: received }, reading)
-      : linkedPage(config, request, nextPage(config, { body, headers, isFirst: page === 1 }, reading), reading)
+      ? found.length > 0 && indexedPageRequest(config, request, { page, items: received })
+      : linkedPage(config, request, nextPage(config, { body, headers, isFirst: page === 1 }))
     // A page without new items whose cursor was already requested marks the end of the list.
     if (!next || (requestedPages.has(keyOf(next)) && countOf(pages) === countOf(pages.slice(0, -1))))
       return total === undefined ? { pages } : throwCountMismatch(config, total, countOf(pages))
@@ -85,17 +84,12 @@ const isObjectOrArray = (item: Json): boolean => typeof item === 'object' && ite
 export const isPagedByIndex = ({ pages }: HttpFetchConfig): boolean => pages === 'number' || pages === 'offset'
 
 /** Builds the request for the next page by number or offset, after `page` pages with `items` items in total. */
-function indexedPageRequest(
-  config: HttpFetchConfig,
-  request: HttpRequest,
-  { page, items }: { page: number; items: number },
-  reading: PageReading,
-): HttpRequest {
+function indexedPageRequest(config: HttpFetchConfig, request: HttpRequest, { page, items }: { page: number; items: number }): HttpRequest {
   const { pages, firstPage, pageStep } = config
   if (!isPagedByIndex(config)) return request
-  if (pages === 'number') return buildPageRequest(config, request, (firstPage ?? 1) + page, reading)
+  if (pages === 'number') return buildPageRequest(config, request, (firstPage ?? 1) + page)
   // After a page that held less than the step, the next one shows whether the list ends there.
-  return buildPageRequest(config, request, (firstPage ?? 0) + (pageStep === undefined ? items : Math.min(items, page * pageStep)), reading)
+  return buildPageRequest(config, request, (firstPage ?? 0) + (pageStep === undefined ? items : Math.min(items, page * pageStep)))
 }
 
 function itemsOf({ itemsPath }: HttpFetchConfig, body: Json): Json[] {

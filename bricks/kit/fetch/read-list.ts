@@ -1,14 +1,14 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '..'
 import { joinPages } from '../http/join-pages'
+import type { Reading } from '../reading'
 import type { HttpFetchConfig } from './config'
 import { checkComplete } from './list-complete'
 import { isUsualEndCursor } from './next-page'
-import type { PageReading } from './page-request'
 import { type Page, readPages } from './pages'
 
 interface ListReader {
   send(request: HttpRequest): Promise<HttpReply>
-  reading: PageReading
+  reading: Reading
   parse(request: HttpRequest, reply: HttpReply, page: number): Json
   /** Checks the bodies of all pages before they are joined. */
   checkEnd(bodies: Json[]): void
@@ -29,7 +29,7 @@ export async function readList(config: HttpFetchConfig, first: HttpRequest, read
     return last
   }
   try {
-    const list = await readPages(config, first, read, reader.reading)
+    const list = await readPages(config, first, read)
     reader.checkEnd(replies.map(({ body }) => body))
     const items = joinPages(list.pages, config, { code: 'item_repeated', explain: reader.reading.explain })
     checkComplete(config, { ...list, first, replies, items }, reader.reading)

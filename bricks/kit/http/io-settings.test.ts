@@ -73,15 +73,14 @@ it('says before a run that a fallback does not fit', () => {
   expect(checkFallback({}, 'json')).toEqual([])
 })
 
-it('reads the fallback as typed text if the version asks for that', async () => {
-  const options = { readsTypedText: true }
+it('reads the fallback as typed text', async () => {
   const config = { onFailure: 'value', fallback: '[5000, 0xbb8]' } as const
   const fail = () => Promise.reject(new Fault('http_timeout', 'The source timed out.', { remedy: 'Try later.' }))
-  expect(checkFallback(config, 'list<decimal>', options)).toEqual([])
-  expect(await orFallback({ config, nowMs: 0, explain() {} }, { value: 'list<decimal>' }, fail, options)).toEqual({
+  expect(checkFallback(config, 'list<decimal>')).toEqual([])
+  expect(await orFallback({ config, nowMs: 0, explain() {} }, { value: 'list<decimal>' }, fail)).toEqual({
     value: ['5000', '3000'],
   })
-  expect(checkFallback({ ...config, fallback: '1893456000' }, 'time', options)).toMatchObject([
+  expect(checkFallback({ ...config, fallback: '1893456000' }, 'time')).toMatchObject([
     { code: 'bad_fallback', fix: { path: 'fallback', title: expect.stringContaining('Unix seconds') } },
   ])
 })

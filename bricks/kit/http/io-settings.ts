@@ -5,8 +5,7 @@ import type { Usage } from '../definition/permissions'
 import { Fault } from '../fault'
 import { durationSetting } from '../settings'
 import { checkTypedText, readTypedText } from '../typed-text'
-import { readValue } from '../types/read-value'
-import { parseType, type WireType } from '../types/types'
+import { parseType } from '../types/types'
 import type { PortValues } from '../types/values'
 
 const ON_FAILURE = ['abstain', 'value'] as const
@@ -103,29 +102,15 @@ export function ioLimits(
   return { requests: attempts, bytes: attempts * maxBytes, timeMs: inParallel ? perRequestMs : requests * perRequestMs }
 }
 
-/** How a brick reads its `fallback`. Give {@link checkFallback} and {@link orFallback} the same options. */
-export interface FallbackOptions {
-  /** Set to read it with `readTypedText`. Otherwise it must have the standard spelling. */
-  readsTypedText?: boolean
-}
-
 /** Reports a `fallback` setting that is not a valid value of the output’s wire type, `type`. */
-export function checkFallback({ onFailure, fallback = '' }: FailureSettings, type: string, options: FallbackOptions = {}): ConfigIssue[] {
+export function checkFallback({ onFailure, fallback = '' }: FailureSettings, type: string): ConfigIssue[] {
   if (onFailure !== 'value') return []
-  if (options.readsTypedText)
-    return checkTypedText('fallback', parseType(type), fallback).map((issue) => ({
-      ...issue,
-      code: 'bad_fallback',
-      message: `The fallback value does not match the output’s type. ${issue.message}`,
-      wants: type,
-    }))
-  try {
-    readValue(parseType(type), fallback, 0)
-    return []
-  } catch (error) {
-    const message = `The fallback value does not match the output’s type. ${Fault.from(error).message}`
-    return [{ code: 'bad_fallback', path: 'fallback', message, wants: type }]
-  }
+  return checkTypedText('fallback', parseType(type), fallback).map((issue) => ({
+    ...issue,
+    code: 'bad_fallback',
+    message: `The fallback value does not match the output’s type. ${issue.message}`,
+    wants: type,
+  }))
 }
 
 /** Faults raised by the worker’s own host, such as exceeded limits. They are not failures of the source, so no fallback applies. */
@@ -161,7 +146,6 @@ export async function orFallback(
   context: { config: FailureSettings; nowMs: number; explain(reason: string): void },
   types: Readonly<Record<string, string>>,
   work: () => PortValues | Promise<PortValues>,
-  options: FallbackOptions = {},
 ): Promise<PortValues> {
   try {
     return await work()
@@ -171,7 +155,6 @@ export async function orFallback(
     if (config.onFailure !== 'value' || HOST_FAULT_CODES.has(fault.code)) throw error
     explain(USED_FALLBACK + fault.message)
     const text = config.fallback ?? ''
-    const read = (type: WireType) => (options.readsTypedText ? readTypedText(type, text, { nowMs }) : readValue(type, text, nowMs))
-    return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, read(parseType(type))]))
+    return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, readTypedText(parseType(type), text, { nowMs })]))
   }
 }
