@@ -30,11 +30,6 @@ test('a wider filter adds the valid rows that the running one leaves out, and a 
   expect(await find(csvRows({ where: { status: 'due' } }), csvRows(), { body: CSV })).toEqual({ rows: ['b'] })
 })
 
-test('a list that is paid all or nothing has new rows too', async () => {
-  const edit = withNode('pay', (node) => ({ ...node, version: 1 }))
-  expect(await find(FILTERED, ALL, { edit, body: JSON.stringify({ rows: ROWS.slice(0, 2) }) })).toEqual({ rows: ['b'] })
-})
-
 test('all rows count if the running version fails', async () => {
   expect(await find(filtered('none'), ALL)).toEqual({ rows: ['a', 'b'], caveat: expect.any(String) })
 })

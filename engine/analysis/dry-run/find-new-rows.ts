@@ -1,13 +1,10 @@
 import type { Hex } from 'viem'
 import type { SafeCall } from '../../../bricks/kit/definition/account'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
-import { own } from '../../protocol/evaluate/inputs'
 import { triggerOf } from '../../protocol/schedule/due'
-import { batchOf } from '../../protocol/settle/safe-batch/batch'
 import type { StepAccount } from '../../protocol/settle/safe-grant/jobs'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { graphOfBundle } from '../../workflow/bundle/graph-of-bundle'
-import { accountItemsOf } from '../../workflow/compile/pay-list/account-items'
 import { unsafeMethodOf } from '../../workflow/graph/unsafe-method'
 import { dryCommittee } from './dry-committee'
 import type { DryRunInput } from './dry-input'
@@ -58,7 +55,7 @@ async function readPayableRows(list: VersionList, outside: Outside): Promise<Fou
     members: dryCommittee(SEED, 1),
     rosterSize: 1,
     onOutcome(outcome) {
-      rows = rowsIn(outcome, list, outside)
+      rows = rowsIn(outcome, list)
     },
   })
   return rows ? { rows } : { problem: `A dry run did not reach the payment. ${reason?.message ?? ''}`.trim() }
@@ -81,14 +78,6 @@ function findObstacle({ content, account }: VersionList, { catalogue }: Outside)
 }
 
 /** Returns undefined if the payment has failed, or a condition has kept the run from it. */
-function rowsIn({ lists, reports, traces }: TailResult, { content, account: { node } }: VersionList, { catalogue }: Outside) {
-  const list = lists?.get(node)
-  if (list) return list.rows.filter(({ refusal }) => !refusal)
-  const trace = own(traces, node)
-  if (trace?.isNothingDue) return []
-  const items = reports.flatMap((report) => (report.node === node && batchOf(report)?.items) || [])
-  if (!trace || items.length === 0) return undefined
-  // A list that is paid all or nothing has its rows only in its report.
-  const ids = new Map(accountItemsOf(content, catalogue, node, trace.inputs).map(({ key, id }) => [key, id]))
-  return items.map(({ key, calls }): PayableRow => ({ id: ids.get(key), key, calls }))
+function rowsIn({ lists }: TailResult, { account }: VersionList) {
+  return lists?.get(account.node)?.rows.filter(({ refusal }) => !refusal)
 }

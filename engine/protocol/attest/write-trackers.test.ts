@@ -9,7 +9,7 @@ test('a tracker follows the writes that depend on it, or else the effects', () =
   const unrelated = step('other', 'settle')
   expect(writeTrackersOf([...steps, unrelated], catalogue)).toMatchObject([{ id: 'limit', writesOnce: false, outputs: ['send'] }])
   expect(writeTrackersOf([...steps, unrelated, step('write', 'settle', 'round')], catalogue)).toMatchObject([{ outputs: ['write'] }])
-  expect(writeTrackersOf([step('once', 'state', undefined, 'once')], catalogue)).toMatchObject([{ writesOnce: true }])
+  expect(writeTrackersOf([{ ...step('once', 'state', undefined, 'once'), config: {} }], catalogue)).toMatchObject([{ writesOnce: true }])
 })
 
 test('a tracker’s state changes only if it has one, and one of its outputs was made', () => {

@@ -65,7 +65,7 @@ function closingAdvice({ account, isPolled }: ListJob, { id, key, calls, refusal
   return `${next} This item closes when it is ${condition}. ${leaveOutAdvice(account, key)}`
 }
 
-/** Records the payments with ids of the steps that make all their calls in one report: single payments, and lists of version 1. */
+/** Records the payments with ids of the steps that pay no list. */
 export async function recordSingleReports(deps: Deps, { run, bundle }: PreparedRun, { reports, traces, lists }: TailResult): Promise<void> {
   const { content } = bundle
   for (const { node } of content.settlements.filter((point) => point.account && !lists?.has(point.node))) {
@@ -74,12 +74,10 @@ export async function recordSingleReports(deps: Deps, { run, bundle }: PreparedR
     const report = reports.find((one) => one.node === node)
     const batch = report && batchOf(report)
     const isPolled = isStepPolled(deps, { run, bundle }, node)
-    const isPolledList = isPolled && account?.ids?.field !== undefined
-    if (!account || !trace || !(isKeyed(batch) || (isPolledList && trace.isNothingDue))) continue
+    if (!account || !trace || !isKeyed(batch)) continue
     const ids = new Map(accountItemsOf(content, deps.catalogue, node, trace.inputs).map(({ key, id }) => [key, id]))
     const requests = (batch?.items ?? []).map((item) => requestOf({ ...item, id: ids.get(item.key) }, account.allowances))
-    const whole = isPolledList ? { keys: new Set(ids.keys()), round: undefined } : undefined
-    await saveReading(deps, run, account, { isPolled, requests, records: new Map(), whole }, [])
+    await saveReading(deps, run, account, { isPolled, requests, records: new Map(), whole: undefined }, [])
   }
 }
 
