@@ -31,7 +31,6 @@ import { rowNames } from './row-names'
 import { asksOnlyFirst, defaultOf, defaultsOf, type FormField, formFields, isFieldRelevant, isWide } from './schema-fields'
 import { useFocusNewBrick } from './use-focus-new-brick'
 import { WidgetField } from './widgets'
-import { ConfirmOffer, READER_BRICKS } from './widgets/source'
 import { nameOf, type WidgetProps } from './widgets/widget'
 
 const TokenOffer = lazyComponent(() => import('./token/token-offer').then((module) => module.TokenOffer), { rare: true })
@@ -70,7 +69,6 @@ export function ConfigForm({ node, brick, diagnostics, afterFunction }: ConfigFo
     .map((field) => withFittingOptions(field, brick, node, inputs))
   // A source’s confirmation replaces the other settings, so it comes first.
   const fields = shown.toSorted((a, b) => Number(b.name === 'confirmed') - Number(a.name === 'confirmed'))
-  const isEarlierReader = READER_BRICKS.includes(brick.id) && fields[0]?.widget !== 'source'
   // The guide selects the brick that it has just added, while it already asks the next question.
   const isGuided =
     useEditor((state) => showsGuideCard(state) && state.history.present.nodes.at(-1)?.id === node.id) && asksOnlyFirst(fields)
@@ -109,7 +107,6 @@ export function ConfigForm({ node, brick, diagnostics, afterFunction }: ConfigFo
   return (
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={finishEntry}>
       <BackToResponse node={node} />
-      {isEarlierReader && <ConfirmOffer onOpen={sourceOpener(store, node.id)} />}
       {callsOwnContract(brick) && <ContractField key={node.id} node={node} />}
       {leading.length > 0 && <Fields fields={leading} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />}
       {afterFunction}

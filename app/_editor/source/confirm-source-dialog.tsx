@@ -25,8 +25,6 @@ interface Props extends StepOptions {
   origin?: string | undefined
   /** The settings of HTTP fetch. With a URL, the response is loaded at once. */
   request?: SourceRequest | undefined
-  /** The version of HTTP fetch that sends the request. The default is the newest. */
-  fetchVersion?: number | undefined
   /** A response that a run has received, which is shown instead of a new one. Without a `request`, it is the only one. */
   response?: string | undefined
   earlier?: Earlier | undefined
@@ -62,8 +60,8 @@ export function ConfirmSourceDialog({ onConfirm, ...props }: Props) {
 }
 
 function SourceWindow(props: Props) {
-  const { title = texts.title, request, fetchVersion, response, example, entered, addresses, check, onConfirm, ...options } = props
-  const state = useSourceRequest(request ?? {}, response, fetchVersion)
+  const { title = texts.title, request, response, example, entered, addresses, check, onConfirm, ...options } = props
+  const state = useSourceRequest(request ?? {}, response)
   const { fetched, busy, isEdited } = state
   const address = useAddress(state.fields.url ?? '', addresses?.target)
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is submitted once, when the dialog opens

@@ -55,7 +55,6 @@ function ReaderOverlay({ node, refused }: { node: string; refused: boolean | und
     <ConfirmSourceDialog
       title={earlier && texts.compare.title}
       request={request}
-      fetchVersion={reader.fetch?.node.version}
       response={response}
       earlier={earlier}
       choices={(text) => startingChoices(reader, store.getState().catalogue, text, request !== undefined)}

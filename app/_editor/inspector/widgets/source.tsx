@@ -10,9 +10,6 @@ const ConfirmedSentences = lazyComponent(() => import('../../source/confirmed-se
 
 const texts = editorTexts.inspector.source
 
-/** The bricks whose source can be confirmed. Confirming upgrades their earlier versions, which lack the setting. */
-export const READER_BRICKS: readonly string[] = ['json-select', 'csv', 'xml']
-
 /** Shows what was confirmed about a source, or offers to confirm it. */
 export function SourceWidget(props: WidgetProps) {
   const { value, onChange, onConfirmSource } = props
@@ -40,7 +37,7 @@ export function SourceWidget(props: WidgetProps) {
 }
 
 /** Offers to confirm a reader’s source. */
-export function ConfirmOffer({ onOpen, text = texts.offer }: { onOpen: (() => void) | undefined; text?: string }) {
+function ConfirmOffer({ onOpen, text }: { onOpen: (() => void) | undefined; text: string }) {
   if (!onOpen) return null
   return (
     <div className="mb-1 rounded-2 bg-accent-soft px-2.5 py-2">

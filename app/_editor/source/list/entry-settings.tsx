@@ -32,7 +32,7 @@ const settingConditions = { ...fetchConditions, ...accessConditions(listedSource
 const GRID = 'mt-2 grid grid-cols-2 gap-x-3 gap-y-1 border-line border-t pt-2'
 const USUAL_SETTINGS = ['url', 'timeoutMs', 'retries']
 
-/** Returns the schema of an entry’s kind. Version 1 has only URLs. */
+/** Returns the schema of an entry’s kind. */
 function schemaOf({ items = {} }: FieldSchema, entry: Json): FieldSchema {
   return items.oneOf?.find(({ properties }) => properties?.kind?.const === (valueAt(entry, ['kind']) ?? 'url')) ?? items
 }

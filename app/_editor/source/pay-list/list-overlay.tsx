@@ -50,7 +50,7 @@ type Props = Pick<ComponentProps<typeof ListStep>, 'found' | 'onClose'> & {
 function ListWindow({ found, request, response, onClose }: Props) {
   const store = useEditorStore()
   const catalogue = useEditor((state) => state.catalogue)
-  const state = useSourceRequest(request ?? {}, response, found.reader?.fetch?.node.version)
+  const state = useSourceRequest(request ?? {}, response)
   const loaded = state.fetched?.ok ? state.fetched : undefined
   return (
     <Window

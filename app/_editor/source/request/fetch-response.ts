@@ -33,9 +33,9 @@ export async function sendRequest(brick: string, request: SourceRequest, signal:
   }
 }
 
-/** Sends the request with HTTP fetch, by default its newest version, so that whatever a run would refuse fails here too. Never throws. */
-export async function fetchResponse(request: SourceRequest, signal: AbortSignal, version?: number): Promise<Fetched> {
-  const send = (expect: 'json' | 'text') => sendRequest(version ? `http-fetch@${version}` : 'http-fetch', { ...request, expect }, signal)
+/** Sends the request with HTTP fetch, so that whatever a run would refuse fails here too. Never throws. */
+export async function fetchResponse(request: SourceRequest, signal: AbortSignal): Promise<Fetched> {
+  const send = (expect: 'json' | 'text') => sendRequest('http-fetch', { ...request, expect }, signal)
   // Only a response that is fetched as JSON is checked for an error body and for further pages. It also comes with its text.
   const asText = expectsText(request)
   const mayRepeat = !mayChangeData(request)
@@ -44,7 +44,7 @@ export async function fetchResponse(request: SourceRequest, signal: AbortSignal,
   if (mayRepeat && !reply.ok && reply.fault.code === 'not_json') reply = await send('text')
   if (!reply.ok && reply.fault.code === 'oauth_refused' && request.clientAuth === undefined) {
     // Some servers take the credentials only in the body. That is found out here and stored, so that runs need not try both.
-    const inBody = await fetchResponse({ ...request, clientAuth: 'body' }, signal, version)
+    const inBody = await fetchResponse({ ...request, clientAuth: 'body' }, signal)
     if (inBody.ok || inBody.fault.code !== 'oauth_refused') return inBody
   }
   if (!reply.ok) return { request, ok: false, fault: reply.fault }

@@ -21,14 +21,14 @@ const CONNECTION_OPTIONS = ['clientCertificate', 'clientKey', 'redirectHosts'] a
 
 /** Whether a field under “More settings” may resolve a fault. */
 function pointsToOption({ code, message }: FaultData): boolean {
-  // A server that refuses a certificate may just close the connection. Only the frozen message of released bricks tells that apart.
+  // A server that refuses a certificate may just close the connection. Only the fault’s message tells that apart.
   if (code === 'http_unreachable') return message.includes('“Client certificate”')
   return code === 'oauth_refused' || code === 'http_client_certificate'
 }
 
 /** The URL and the authentication of a source, or, with `address`, a contract’s address and its chain. Enter sends the request. */
 export function RequestForm({ state, address }: { state: SourceRequestState; address?: AddressState | undefined }) {
-  const { fields, errors, busy, fetched, isEdited, stored, hasAccess, change, load } = state
+  const { fields, errors, busy, fetched, isEdited, stored, change, load } = state
   const { url = '', auth = 'bearer', authName = '', authValue, clientCertificate, clientKey } = fields
   const [isExpanded, setExpanded] = useState(false)
   const contract = address?.isActive ? address : undefined
@@ -37,10 +37,10 @@ export function RequestForm({ state, address }: { state: SourceRequestState; add
   const urlError = contract ? contract.error : address && errors?.url === texts.badUrl ? addressTexts.badInput : errors?.url
   const options = [...(auth === 'oauth2' ? OAUTH_OPTIONS : []), ...CONNECTION_OPTIONS]
   const needsOptions = options.some((name) => errors?.[name]) || (fetched?.ok === false && pointsToOption(fetched.fault))
-  const showsOptions = hasAccess && (isExpanded || needsOptions)
-  const auths = hasAccess ? ([...KEY_AUTHS, 'oauth2', 'hmac'] as const) : KEY_AUTHS
+  const showsOptions = isExpanded || needsOptions
+  const auths = [...KEY_AUTHS, 'oauth2', 'hmac'] as const
   const inUse = stored.filter(({ name }) => Object.values(fields).some((text) => text.includes(secretReference(name))))
-  const moreButton = hasAccess && !showsOptions && !contract && (
+  const moreButton = !showsOptions && !contract && (
     <Button type="button" size="sm" variant="ghost" onClick={() => setExpanded(true)}>
       {texts.more}
     </Button>

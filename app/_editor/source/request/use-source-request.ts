@@ -6,9 +6,6 @@ import { type Fetched, fetchResponse, mayChangeData, type SourceRequest } from '
 import { checkFields, fieldsOf, type RequestFields, settingsOf, withoutFields, withUrl } from './request-fields'
 import { findKeyInUrl, openSession, type StoredKey, storeKeys } from './store-key'
 
-/** The first version of HTTP fetch that has OAuth2, HMAC, client certificates and redirect hosts. */
-const ACCESS_VERSION = 6
-
 /** Returns the settings that still apply at a URL. Headers and a body may hold a key, and never go to another origin. */
 function settingsFor(url: string, request: SourceRequest): SourceRequest {
   const earlier = String(request.url)
@@ -27,7 +24,7 @@ interface KeptRequest {
 }
 
 /** Holds the request form and its response. A request that has a URL is sent at once, unless its `response` is known or it may change data. */
-export function useSourceRequest(given: SourceRequest, response?: string, fetchVersion?: number) {
+export function useSourceRequest(given: SourceRequest, response?: string) {
   const answerKey = useAnswerKey('request')
   const [kept] = useState(() => restoreKept<KeptRequest>(answerKey))
   const initial = kept?.sent ?? given
@@ -63,7 +60,7 @@ export function useSourceRequest(given: SourceRequest, response?: string, fetchV
     setBusy(true)
     setKeyProblem(undefined)
     try {
-      const result = await fetchResponse(await prepare(), signal, fetchVersion)
+      const result = await fetchResponse(await prepare(), signal)
       if (signal.aborted) return
       setFetched(result)
       if (result.request.clientAuth === 'body') setFields((before) => ({ ...before, clientAuth: 'body' }))
@@ -103,7 +100,6 @@ export function useSourceRequest(given: SourceRequest, response?: string, fetchV
     busy,
     stored,
     keyProblem,
-    hasAccess: (fetchVersion ?? ACCESS_VERSION) >= ACCESS_VERSION,
     /** Whether the form differs from the request that gave the response. */
     isEdited,
     load,
