@@ -50,7 +50,7 @@ const eventRow = z.object({
   decimalsOf: decimalsOf.meta({ ...decimalsOf.meta(), advanced: false }),
 })
 
-/** The setting has no default, so that a trigger without it keeps its bundle id. */
+/** The setting has no default, so that a bundle holds it only if it is set. */
 const moreEvents = z
   .array(eventRow)
   .max(MAX_ROWS, `A trigger takes at most ${MAX_ROWS} rows. List a contract’s events in one row, or use a second workflow.`)

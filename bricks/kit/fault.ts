@@ -57,8 +57,8 @@ const toStorable = (text: string): string => text.replace(/[\0\p{Cs}]/gu, '\ufff
 /**
  * A failure at run time, with a stable code, a message on what happened, a remedy, and whether a retry may help.
  *
- * On failure outputs the code, message and `retry` as a value, which workers sign and a replay compares. So these three must not change for
- * a fault that a released version of a brick throws in `execute`, unless the brick has no outputs. The remedy may change.
+ * On failure outputs the code, message and `retry` as a value, which workers sign and a replay compares. So these three must not depend on
+ * the worker’s machine. The remedy is not part of that value.
  *
  * @example
  * const fault = new Fault('stale_price', 'The price is 2 hours old.', { remedy: 'Add another source.', retry: true })

@@ -49,7 +49,7 @@ const missingFault = (where: string): Fault =>
     remedy: 'Check that the source returned data and not an error, and that the path or wire selects its timestamp.',
   })
 
-/** The code and message are released, so only the remedy and the fixes can say that the order of a date is the problem. */
+/** Every unreadable timestamp has the same code. The remedy and the fixes say whether the format or the order of a date is the problem. */
 function unreadableFault(found: Json, where: string, config: MaxAgeConfig): Fault {
   const literal = typeof found === 'boolean' ? String(found) : decimalLiteral(found)
   const subject = literal === undefined ? 'The object' : `“${literal.slice(0, 60)}”`

@@ -94,7 +94,7 @@ const settingsToSend = ({ config }: GraphNode, hints: DocumentHints): GraphNode[
 
 /** A URL that was copied from the browser’s address bar often gives a web page. */
 function withPageAdvice(fault: FaultData, hints: DocumentHints): FaultData {
-  // This parses the frozen messages of released bricks, and the response that they quote.
+  // A trace has no facts of a fault, so this parses its message and the response that it quotes.
   const isPage = fault.code === 'not_json' && /<!doctype html|<html|web page|HTML/i.test(fault.message)
   if (!isPage || hints.text === undefined) return fault
   return { ...fault, message: texts.webPage.message, fixes: [{ title: texts.webPage.fix, settings: { expect: 'text' } }] }

@@ -81,7 +81,7 @@ export function choicesAfter(
   const choices = choicesOfReader(format, { confirmed }, text)
   // If the field that stated the unit has changed, the unit is proposed again.
   const unit = confirmed.value.unit
-  // This parses the frozen message of the released readers.
+  // A trace has no facts of a fault, so this parses the reader’s message.
   const hasOtherUnit = unit && departure?.message.endsWith(`but was “${unit}”.`)
   return hasOtherUnit ? { ...choices, unit: undefined } : choices
 }

@@ -41,7 +41,7 @@ function sumOf(amounts: readonly string[]): string {
   return `${digits.slice(0, -scale)}.${digits.slice(-scale)}`
 }
 
-/** How the released versions of Safe calls describe a token transfer. They cannot read a symbol, so they give the token’s address. */
+/** How Safe calls describes a token transfer. It cannot read a symbol, so it gives the token’s address. */
 const TRANSFER = /^Send (\S+) of the token (0x[0-9a-fA-F]{40}) to /
 
 /** Names the token in a transfer’s description as the table of payments does, if the payments agree on its symbol. */

@@ -1,6 +1,6 @@
 /** What is known of an EVM chain without asking it. */
 interface EvmChain {
-  /** The display name. Messages of released bricks contain it, or else the chain’s id, so adding or changing a name changes their results. */
+  /** The display name. Messages use the chain’s id if there is none. */
   name?: string
   /** The symbol of the native coin. */
   coin: string

@@ -8,7 +8,10 @@ const CHECKSUM_BYTES = 2
 /** The SS58 prefix that names no particular chain. */
 const GENERIC_PREFIX = 42
 
-/** Like `decodeAnySs58`, but refuses an address of fewer than 40 characters. The results of released bricks depend on that. */
+/**
+ * Like `decodeAnySs58`, but refuses an address of fewer than 40 characters, which no real key has. Some bricks pass a refused text on as it
+ * is, so accepting more would change their values.
+ */
 export function decodeSs58(address: string): Hex | undefined {
   return address.length < 40 ? undefined : decodeAnySs58(address)
 }

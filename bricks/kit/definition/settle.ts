@@ -31,8 +31,8 @@ export interface SettleCall {
   data: `0x${string}`
   deliveryGas: number
   /**
-   * Set if the call must not be made, because rounding to the target’s decimals would distort a value. The fault is returned instead of
-   * thrown, because runs signed by earlier releases contain such calls and must still be verifiable.
+   * Set if the call must not be made, because rounding to the target’s decimals would distort a value. `data` then holds the rounded value, so a
+   * caller must throw this fault instead of using it.
    */
   refused?: Fault
   /** Set if the call reports a failure to its receiver, as an error answer does. The call is made, and the run does not end as settled. */

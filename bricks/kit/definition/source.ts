@@ -81,7 +81,7 @@ export interface SourceTraits<Config> {
   refuseAmount?(config: Config, amount: string): Fault | undefined
   /**
    * For sources that at times have no value by design. If such a brick succeeds without outputs, workers agree that the value is idle, and
-   * what depends on it is skipped. Declaring it changes results, so a released version must not gain it.
+   * what depends on it is skipped. Adding it to a brick changes results, and so needs a migration.
    */
   availability?(config: Config): Availability | undefined
   /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */

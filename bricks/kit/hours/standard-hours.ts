@@ -26,7 +26,7 @@ function standardDay(day: string): string {
 
 /**
  * Rewrites typed opening hours in the notation that workers accept. It changes only how times, dashes, `O` and `C` are spelled, and leaves
- * any mistake for the parser to name. Call it before hours are stored: workers of released versions refuse the other spellings.
+ * any mistake for the parser to name. Call it before hours are stored: workers refuse the other spellings.
  *
  * @example
  * standardHours('UTC;o,o,o,o,9:30–16:00,c,c') // => 'UTC;O,O,O,O,0930-1600,C,C'

@@ -10,7 +10,7 @@ const OPENING = /^(?:\{\s*(?:["'}/#]|\w+\s*:)|\[\s*(?:[[{"'\]/#]|-?(?:\d[\d.]*|N
 export const startsLikeJson = (text: string): boolean => OPENING.test(text.slice(0, 4000).replace(COMMENTS, ''))
 
 /**
- * Like {@link parseLossless}, but the fault for JSON with a mistake names its place. That is in the remedy, because the message is released.
+ * Like {@link parseLossless}, but for JSON with a mistake, the fault’s remedy names its place and says how to correct it.
  * @throws {Fault} `not_json`, `too_deep`.
  */
 export function parseResponse(text: string): Json {

@@ -19,7 +19,7 @@ export function bitsOfWords(types: readonly ScaleType[], type: ScaleType): numbe
 
 /**
  * Returns `current` with one number wherever `stored` has a big integer. The excerpts that runs receive always have the arrays of words,
- * because nodes of all releases compare them, and earlier settings expect them. Types are copied for each use, since a plain array
+ * because nodes compare them, and stored settings may expect them. Types are copied for each use, since a plain array
  * shares its type with a big integer.
  */
 export function withBigIntegersOf(stored: Excerpt, current: Excerpt): Excerpt {

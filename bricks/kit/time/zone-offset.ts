@@ -26,7 +26,7 @@ export function requireZone(timeZone: string): Zone {
 export function offsetAt(zone: string, ms: number): string {
   if (!isZoneName(zone)) return zone
   const { offsetMs } = requireZone(zone)(ms)
-  // This error’s message is part of released results.
+  // A zone’s rules also give an offset for a number that is no valid date.
   if (Number.isNaN(new Date(ms).getTime())) throw new RangeError('Invalid time value')
   const changed = describeChangedRules(zone, ms)
   if (changed) warnStep(zone, asWarning(changed))

@@ -29,7 +29,7 @@ interface Rules extends ReadOptions {
  * Reads a text that a person has typed or pasted, as a value of the receiver’s type. The type alone decides what the text means, and no
  * other type is tried. docs/reference/values.md lists the notations.
  *
- * Brick versions throw these faults in `execute`. Once such a version is released, neither their messages nor a value may change.
+ * Bricks read signed settings with it, so another value for a text that it accepts needs a migration of each such brick.
  * @throws {Fault} `bad_value`, `address_checksum`, `time_unit`, `not_json`. The message names the element.
  *
  * @example

@@ -9,7 +9,7 @@ import { amountOf, type Value } from '../types/values'
 export const MAX_CONSTANT_LENGTH = 100_000
 
 /**
- * Writes a value in its standard spelling, which bundles and signed values hold. {@link readValue} reads it back in every release.
+ * Writes a value in its standard spelling, which bundles and signed values hold. {@link readValue} reads it back.
  *
  * @example
  * writeStandardText(parseType('list<decimal>'), ['5000', '3000']) // => '["5000","3000"]'

@@ -7,7 +7,7 @@ import { refuseValue, type Value } from './values'
 
 /**
  * Parses the standard spelling of a value, which bundles and signed values hold. What people type goes through `readTypedText` instead.
- * Released brick versions read their settings with this function, so its results must never change.
+ * Owners have signed these texts, so each must keep its value.
  *
  * Decimals and prices are numbers, and a price gets the time `nowMs` and the source “setting”. Text is taken unchanged, bytes and addresses
  * are hex, and a time is Unix ms or `2026-01-31T12:00:00Z`. All other types are JSON. For an optional type, empty text means null.

@@ -5,7 +5,7 @@ import { readTypedValue } from './typed-value'
 import { parseType } from './types'
 
 /**
- * Reads what a person has typed into a form’s field, and returns the value to sign. Workers of every release accept only the strict
+ * Reads what a person has typed into a form’s field, and returns the value to sign. Workers accept only the strict
  * notations of {@link readTypedValue}, so a text in any other notation is rewritten in its standard spelling.
  * @throws {Fault} `bad_value`, `address_checksum`, `time_unit`.
  *

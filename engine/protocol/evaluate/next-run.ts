@@ -25,7 +25,7 @@ export type NextRunClock = (trigger: Value, nowMs: number) => number | undefined
 
 /**
  * Predicts when a step next runs with a value. It uses only the bundle, the trigger’s input and the agreed time, so members, replays and
- * backtests get the same time. Results of released brick versions depend on it, so it must not change.
+ * backtests get the same time. Bricks decide by it, so a change needs a migration of each brick that uses it.
  */
 export function nextRunClockOf(id: string, plan: readonly BundleStep[], catalogue: Catalogue): NextRunClock {
   const times = planRunTimes(plan, catalogue)

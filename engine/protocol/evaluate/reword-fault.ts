@@ -41,8 +41,8 @@ const REWORDINGS: [pattern: string, reword: (...groups: string[]) => string][] =
 const RULES = REWORDINGS.map(([pattern, reword]) => ({ pattern: new RegExp(`(${pattern})|${QUOTED}?`, 'g'), reword }))
 
 /**
- * Rewords the fault messages in a text for display. The messages of released bricks cannot change, because On failure outputs them and
- * workers sign that value. Never apply it to a value or a trace that a brick can read.
+ * Rewords the fault messages in a text for display. It works on the text, so it also applies to stored runs. On failure outputs
+ * the original message, and workers sign that value. Never apply it to a value or a trace that a brick can read.
  *
  * @example
  * rewordFault('There is no $.price, because $ is an object with “last”.') // => 'The response has no field “price”. It has “last”.'

@@ -22,7 +22,7 @@ export function seemsToRevokeTokens(
 ): boolean {
   if (failures.every((own) => own.length > 0)) return false
   return steps.some(({ id, brick, version, config }) => {
-    // This parses the frozen messages of released bricks, because one with several sources quotes their errors under a code of its own.
+    // This parses the messages that nodes have sent, because a brick with several sources quotes their errors under a code of its own.
     const refused = failures.filter((own) => own.some(({ node, fault }) => node === id && /answered 40[13]\b/.test(fault.message)))
     return refused.length > f && tokenUrlsOf(findBrick(catalogue, brick, version)?.permissions?.(config)).length > 0
   })

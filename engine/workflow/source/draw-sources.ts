@@ -61,7 +61,7 @@ export function drawReader(add: AddBrick, response: PortRef, source: Omit<Confir
   return { value, reader: reader.id }
 }
 
-/** Only Sources waits for an announced value, and released readers do not have that setting. */
+/** Only Sources waits for an announced value, and JSON select, CSV and XML do not have that setting. */
 function withoutAnnounced(confirmed: ConfirmedSource['confirmed']): ConfirmedSource['confirmed'] {
   if (!confirmed.time) return confirmed
   const { announced: _, ...time } = confirmed.time

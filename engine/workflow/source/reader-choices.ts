@@ -14,7 +14,7 @@ type Format = ConfirmedSource['format']
 
 const { shape } = sourceChoicesSchema
 const text = z.string().catch('')
-/** The settings of all released readers. A value such as `auto`, which is no choice, is left to the proposal. */
+/** The settings of JSON select, CSV and XML. A value such as `auto`, which is no choice, is left to the proposal. */
 const settingsSchema = z.object({
   path: text,
   column: text,

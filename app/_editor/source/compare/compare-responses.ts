@@ -78,7 +78,7 @@ function rowsOf(source: Source, { value, rows }: Confirmed): { row: Row; path: s
   }
 }
 
-/** Marks the fields that a run reads, and that the fault names. This parses the frozen messages of the released readers. */
+/** Marks the fields that a run reads, and that the fault names. A stored fault names them only in its message. */
 function markPlaces(source: Source, confirmed: Confirmed, message: string, changes: Changes): void {
   const rows = rowsOf(source, confirmed).map(({ row }) => row)
   for (const path of pathsOf(confirmed))

@@ -79,7 +79,7 @@ export function RequestFailure({
 
 /**
  * Returns the hosts of a request that the SSRF guard’s message names. It may also have refused the token URL or a redirect’s target. The
- * message can be parsed, because released bricks fail with it, which freezes it.
+ * message is parsed, because the API sends no facts of a fault.
  */
 function refusedHosts({ url, tokenUrl, redirectHosts }: SourceRequest, message: string): string {
   const urls = [url, tokenUrl, ...parseRedirectHosts(String(redirectHosts ?? '')).map((host) => `https://${host}`)].map(String)

@@ -60,8 +60,8 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
 }
 
 /**
- * Decodes with a standard decoder, except for the characters that ICU reads differently. Node.js 20, 22 and 24 all used ICU for these
- * encodings, so released bricks keep its results. @throws {TypeError} for invalid bytes.
+ * Decodes with a standard decoder, except for the characters that ICU reads differently. The text then equals that of Node.js’s
+ * `TextDecoder`, which uses ICU for these encodings. @throws {TypeError} for invalid bytes.
  */
 export function decodeAsIcu(bytes: Uint8Array, encoding: string, decode: (part: Uint8Array) => string): string {
   const variant = VARIANTS[encoding]

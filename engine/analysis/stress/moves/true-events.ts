@@ -207,7 +207,7 @@ function remedyFor({ kind, code, reason, remedy, crashRemedy }: Blocker, provide
     return providers > 1
       ? 'Compare the sources with each other and remove this limit, or be ready to release the value.'
       : 'Be ready to release the value on the deployment’s page. With three independent sources, you need no hold.'
-  // A comparison quotes why it left each source out. This parses those frozen messages of released bricks.
+  // A comparison quotes why it left each source out. Those messages have no codes, so they are parsed.
   if (kind === 'range' || (kind === 'comparison' && /\brange\b| is (?:below|above) -?\d/.test(reason)))
     return providers > 1
       ? 'If the value can move this far, widen or remove the range. Sources that are compared with each other need none.'

@@ -256,7 +256,7 @@ export class Wiring {
       const values = [this.script(js`return ${value}`, 'json', perWorkerNeed(`${name} ${port}`))]
       if (fetch.caught) {
         const failure = this.board.add('on-failure', {}, { value: from }, `${name} failed`).port('failure')
-        // The script parses the frozen message of the released HTTP fetch, because On failure outputs no status.
+        // The script parses the message of HTTP fetch, because On failure outputs no status.
         const details = js`const { code, message } = ${at(failure, 'record{code:text,message:text,retry:bool}')}
   // An error’s message may differ between workers.
   return { ${FAILURE}: { message: code, status: Number(/answered ([0-9]{3})/.exec(message)?.[1]) || code } }`

@@ -1,4 +1,4 @@
-// An answer’s gas limit is part of a released brick’s result, and has Ethereum’s prices. Only the terms’ multiplier can adapt it to a chain.
+// An answer’s gas limit is part of the brick’s result, and has Ethereum’s prices. Only the terms’ multiplier can adapt it to a chain.
 
 import type { RequestProtocol } from '../../../../bricks/kit/requests/protocol'
 import { typicalCallbackGas } from '../../../../bricks/kit/requests/read-log'

@@ -52,7 +52,7 @@ export async function explainSource(deps: HealthDeps, activity: DeploymentActivi
   const { content } = await loadSources(deps, activity.bundleId)
   const { secrets } = source.entry ?? source.step
   const isUnsent = code === 'secret_missing' || code === 'secret_host'
-  // This parses the frozen messages of released bricks, and the source’s own error that they quote.
+  // This parses the messages of stored runs, and the source’s own error that they quote.
   const suspects = secrets.filter((name) => (isUnsent ? message?.split(/\W/).includes(name) : isKeyRejected(code, message ?? '')))
   // Of a pair such as CLIENT_ID and CLIENT_SECRET, the one that gets rotated usually sorts last.
   const need = secretNeeds(content, deps.catalogue, 'nodes').findLast(({ name }) => suspects.includes(name))

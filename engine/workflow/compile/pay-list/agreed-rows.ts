@@ -17,7 +17,7 @@ export const UNREAD_FIELDS_REMEDY =
 
 /**
  * Returns the rows at the agree brick `id` without the fields that no later step reads. Returns undefined if a step could read any field,
- * or if its version was released with whole rows.
+ * or if the brick does not agree on exact values.
  */
 export function withoutUnreadFields(rows: Json | undefined, id: string, plan: PlanSteps, catalogue: Catalogue): Json[] | undefined {
   const steps = plan.map((step) => ({ ...step, definition: findBrick(catalogue, step.brick, step.version) }))

@@ -5,7 +5,7 @@ import { fieldsRead } from '../../../../bricks/kit/pay-list/reads'
 import { type Catalogue, findBrick } from '../catalogue'
 import type { PlanSteps } from './filter-fields'
 
-/** Whether a brick hands a list on without looking at its items. Results of released brick versions depend on it. */
+/** Whether a brick hands a list on without looking at its items. */
 export const passesListOn = ({ loop, flow, kind }: Brick): boolean =>
   Boolean(loop ?? flow?.checksAge) || kind === 'agree' || kind === 'flow'
 

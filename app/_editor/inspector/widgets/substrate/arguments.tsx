@@ -27,7 +27,7 @@ export function ArgumentsWidget(props: WidgetProps) {
     ({ severity, path }) => severity === 'error' && path?.split('.')[0] === setting.name,
   )
   const fields = entry ? textFieldsOf(entry, settings.amounts) : []
-  // An error without the field’s path is the frozen `bad_argument` message of released bricks, which quotes the field’s name.
+  // An error without the field’s path is a `bad_argument` message, which quotes the field’s name.
   const errorOf = ({ name }: EntryField) =>
     errors.find(({ path, message }) => path === `${setting.name}.${name}` || /“(\w+)/.exec(message)?.[1] === name)?.message
   return (
