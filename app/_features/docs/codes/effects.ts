@@ -65,7 +65,7 @@ export const effectCodes: CodeGroup = {
       title: 'The receiver reported an error',
       cause: 'The response had a success status, but its body contained an error or was a web page.',
       remedy:
-        'Correct what the receiver’s response names, such as the URL or the content. If the receiver of HTTP send did accept the message, turn on “Ignore errors in the response body”. For version 1 of that brick, ask an admin to add the host to PHAT_IGNORE_BODY_ERRORS instead.',
+        'Correct what the receiver’s response names, such as the URL or the content. If the receiver of HTTP send did accept the message, turn on “Ignore errors in the response body”. For Notify, ask an admin to add the host to PHAT_IGNORE_BODY_ERRORS instead.',
     },
     mail_refused: {
       title: 'The mail server rejected the email',

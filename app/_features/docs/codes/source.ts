@@ -174,7 +174,7 @@ export const sourceCodes: CodeGroup = {
       cause:
         'The response’s compression or encoding is unsupported, or differs from what its headers say. This error also occurs if the response is not valid HTTP.',
       remedy:
-        'Request plain UTF-8 JSON, or use another source. If the response is XML that declares its encoding, upgrade HTTP fetch to version 5.',
+        'Request plain UTF-8 JSON, or use another source.',
     },
     host_not_permitted: {
       title: 'The host is not in the allowed hosts',

@@ -72,7 +72,7 @@ export const trustCodes: CodeGroup = {
     write_not_tracked: {
       title: 'An unrelated write can count as the tracked one',
       cause:
-        'The workflow has a Jump limit, or an Only once that is version 1 or leads to a feed, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
+        'The workflow has a Jump limit, or an Only once that leads to a feed, and also a second write that bypasses it. If only that second write succeeds, the brick wrongly records its own value as written.',
       remedy: 'Move the second write to a workflow of its own, or wire it after that brick. For a call or message, upgrade Only once.',
     },
     message_may_repeat: {
