@@ -1,0 +1,2 @@
+-- installation only
+ALTER TABLE "approver_key" DROP COLUMN "is_ledger";
