@@ -21,7 +21,7 @@ it.each([
   ...['', '1,234', '1.234,5', '1 234', '1e3', '0x10', '$5', '5%', '5\n'].map((value) => ['decimal', value]),
   ...['01/02/2026', '2026-02-30', '2026-01-31T16:00', '1769860800'].map((value) => ['time', value]),
   ['bool', 'yes'],
-  // Workers of released versions refuse these, so clients respell them before signing.
+  // Workers refuse these, so clients respell them before signing.
   ['bool', 'TRUE'],
   ['decimal', '+1'],
   ['text', '\ud800'],

@@ -2,7 +2,7 @@ import type { Graph, Json } from '../../engine/sdk'
 import { publicKeyOf } from './owner-actions'
 import { LOCAL_CHAIN, THROWAWAY } from './throwaway'
 
-// The workflows of a recorded installation. They name brick versions of 0.3.0 or earlier, which every later release still runs.
+// The workflows of a recorded installation. They name brick versions of 0.3.0 or earlier, which every later release migrates.
 const TICKER_URL = 'https://market.demo.invalid/coinbase/products/ETH-USD/ticker'
 const PRIVATE_URL = 'https://market.demo.invalid/private/eth-usd'
 

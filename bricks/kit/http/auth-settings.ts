@@ -10,8 +10,8 @@ import { secretNames } from './secret'
 const AUTH_METHODS = ['none', 'bearer', 'basic', 'header', 'query'] as const
 
 /**
- * Authentication settings for bricks that call a URL. All are optional, so they can be added to an existing brick without changing its
- * bundle ids. The credential is a `{secret:NAME}` reference, which the worker resolves when it sends the request.
+ * Authentication settings for bricks that call a URL. All are optional, so a bundle holds them only if they are
+ * set. The credential is a `{secret:NAME}` reference, which the worker resolves when it sends the request.
  */
 export const authSettings = () => ({
   auth: z.enum(AUTH_METHODS).optional().meta({

@@ -52,7 +52,7 @@ export function assemble(
       ...(after === undefined ? {} : { after }),
     }
   })
-  // Released versions of a write had no result outputs, so unwired ones must not change a bundle’s id.
+  // A write’s result outputs are part of the bundle only if they are wired.
   const wired = new Set(
     steps.flatMap(({ after, inputs }) => (after ? Object.values(inputs).map(({ node, port }) => `${node}.${port}`) : [])),
   )

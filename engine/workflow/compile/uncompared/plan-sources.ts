@@ -12,8 +12,6 @@ import { type Average, nodeAt, unitOf, usersOf } from './find-averages'
 type Obstacle = string
 
 const FORMATS: Readonly<Record<string, string>> = { 'json-select': 'json', csv: 'csv', xml: 'xml' }
-/** Earlier versions of HTTP fetch accept responses that Sources refuses. */
-const FIRST_STRICT_FETCH = 4
 const NOT_IN_REQUEST = ['expect', 'onFailure', 'fallback']
 
 const unfit = ({ node }: ResolvedNode): Obstacle => `Sources cannot do exactly what “${node.id}” does`
@@ -88,7 +86,6 @@ function traceSource(end: ResolvedNode, index: number, unit: string | undefined,
   const fetch = nodeAt(reader, input, nodes)
   if (fetch?.brick.id !== 'http-fetch' || !fetch.config || fetch.config.onFailure === 'value' || !hasOnlyInputs(fetch, 'run'))
     return unfit(fetch ?? reader)
-  if (fetch.brick.version < FIRST_STRICT_FETCH) return `“${fetch.node.id}” needs an upgrade first`
   const [list, maxAge, bound] = ['list', 'max-age', 'bound'].map((id) => after.get(id))
   const isNumber = valueAt(confirmed, ['value', 'as']) === 'decimal' || list?.config?.operation === 'count'
   const passesNull = valueAt(confirmed, ['when']) !== undefined && !after.has('when-present')
