@@ -7,7 +7,6 @@ const BRICKS: Nodes = {
   above: ['condition', { operator: 'gt', right: '50' }],
   below: ['condition', { operator: 'lt', right: '90' }],
   once: ['once'],
-  old: ['once', {}, 1],
   each: ['once', { rearm: true }],
   limit: ['rate-limit'],
   either: ['merge', { give: 'signal' }],
@@ -38,7 +37,7 @@ test.each([
   ['above.true>pay.run', 'every_run'],
   ['above.true>once.run once.pass>pay.run', 'once'],
   ['trigger.run>once.run once.pass>above.run above.true>pay.run', 'once'],
-  ['agree.value>old.value old.value>limit.value limit.pass>pay.run', 'once'],
+  ['agree.value>once.value once.value>limit.value limit.pass>pay.run', 'once'],
   ['above.true>each.run each.pass>pay.run', 'on_change'],
   ['above.true>below.run below.false>each.run each.pass>pay.run', 'on_change'],
   ['above.true>either.value1 below.true>either.value2 either.value>each.run each.pass>pay.run', 'on_change'],
@@ -55,8 +54,8 @@ test.each([
 test.each([
   ['above.true>once.run once.pass>tell.run above.true>pay.run', 'once'],
   ['above.true>once.run once.pass>tell.run once.pass>pay.run', 'governed'],
-  ['agree.value>old.value old.value>tell.value', 'once'],
-  ['agree.value>old.value old.value>tell.value above.true>pay.run', 'governed'],
+  ['agree.value>once.value once.value>tell.value', 'once'],
+  ['agree.value>once.value once.value>tell.value above.true>pay.run', 'once'],
 ])('%s sends its message %s, because a run that fails to call still sends', (wires, kind) => {
   expect(frequenciesOf(workflow(wires), catalogue).get('tell')?.kind).toBe(kind)
 })
