@@ -208,8 +208,7 @@ export const ownerCodes: CodeGroup = {
     },
     demo_data: {
       title: 'Demo data would reach a real chain',
-      cause:
-        'A brick reads the demo market or a local chain, and a target is on a chain that is not local.',
+      cause: 'A brick reads the demo market or a local chain, and a target is on a chain that is not local.',
       remedy: 'Set the bricks that the message names to real sources. For a test, confirm the warning in the deploy sheet.',
     },
     range_stops_feed: {

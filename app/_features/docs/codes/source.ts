@@ -173,8 +173,7 @@ export const sourceCodes: CodeGroup = {
       title: 'The response cannot be decoded',
       cause:
         'The response’s compression or encoding is unsupported, or differs from what its headers say. This error also occurs if the response is not valid HTTP.',
-      remedy:
-        'Request plain UTF-8 JSON, or use another source.',
+      remedy: 'Request plain UTF-8 JSON, or use another source.',
     },
     host_not_permitted: {
       title: 'The host is not in the allowed hosts',
