@@ -3,6 +3,7 @@ import type { StepTrace } from '../../protocol/evaluate/evaluate'
 import type { Exchange, Observation, ObservationBody } from '../../protocol/observe/observation'
 import { observe } from '../../protocol/observe/observe'
 import { withQueueBudget } from '../../protocol/observe/queue-budget'
+import { markedReleaseOf, withReleaseMark } from '../../protocol/observe/release-mark'
 import { type Hex, isSignedBy, observationHash, signObservation } from '../../protocol/observe/witness'
 import { DEFAULT_LAG_MS, distortAll, type FaultProfile, shiftOf } from '../../simulator/faults'
 import type { Bundle } from '../../workflow/bundle/bundle'
@@ -60,7 +61,7 @@ export async function observeAsMember(
     },
   }
   const httpClient = recorded ? withRecordedReplies(recorded, live, stage.missed) : live
-  const { body, exchanges, traces } = await observe({
+  const { exchanges, traces, ...observed } = await observe({
     bundle,
     catalogue: input.catalogue,
     run,
@@ -73,6 +74,9 @@ export async function observeAsMember(
     tick: input.tick,
     staging: stage.staging,
   })
+  // The report’s digest covers each member’s release mark, so the replay of a past run repeats it.
+  const release = recorded && markedReleaseOf(recorded)
+  const { body } = release ? withReleaseMark({ body: observed.body, exchanges }, release) : observed
   const distortedBody: ObservationBody = profile
     ? { ...body, values: distortAll(body.values, shiftOf(profile)) as ObservationBody['values'] }
     : body

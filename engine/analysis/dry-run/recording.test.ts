@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '../../../bricks'
 import { Fault } from '../../../bricks/kit'
+import { LAST_UNMARKED_RELEASE } from '../../protocol/observe/release-mark'
 import type { Evidence } from '../../protocol/record/evidence'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
@@ -34,8 +35,11 @@ async function replay(evidence: Evidence, graph: Graph = feed, live: (url: strin
 }
 
 describe('a past run played again', () => {
-  it('gives the agreed values, the payload and even the digest of its evidence', async () => {
-    const evidence = await makeEvidence()
+  it.each([
+    ['this release', []],
+    ['several releases', [LAST_UNMARKED_RELEASE, '9.0.0']],
+  ])('gives the agreed values, the payload and even the digest of its evidence, with members of %s', async (_, releases) => {
+    const evidence = await makeEvidence({}, undefined, { releases })
     const { result, asked } = await replay(evidence)
     expect(asked).toEqual([])
     expect(result.agreed).toEqual(evidence.agreement?.values)

@@ -19,6 +19,8 @@ export function withReleaseMark({ body, exchanges }: { body: ObservationBody; ex
   return { body: { ...body, exchangesHash: exchangesHash(marked) }, exchanges: marked }
 }
 
+/** Returns the release in the mark of these exchanges, if they have one. */
+export const markedReleaseOf = (exchanges: readonly Exchange[]): string | undefined => MARK.exec(exchanges.at(-1)?.request.url ?? '')?.[1]
+
 /** Returns the release that an observation names. The caller has checked that the signature covers its exchanges. */
-export const releaseOf = ({ exchanges }: { exchanges: readonly Exchange[] }): string =>
-  MARK.exec(exchanges.at(-1)?.request.url ?? '')?.[1] ?? LAST_UNMARKED_RELEASE
+export const releaseOf = ({ exchanges }: { exchanges: readonly Exchange[] }): string => markedReleaseOf(exchanges) ?? LAST_UNMARKED_RELEASE
