@@ -131,9 +131,12 @@ export async function replayEvidence(
 
   await check('format', () => {
     if (parsed.success) return parsed.data.format
-    const unknown = findUnknownPart(parsed.error.issues, input)
+    const { issues } = parsed.error
+    // The fields of a file in another format, such as a workflow, are no sign of a later release.
+    const formatIssue = issues.find(({ path }) => path.join() === 'format')
+    const unknown = findUnknownPart(formatIssue ? [formatIssue] : issues, input)
     if (unknown) throw new UnknownPart(unknown)
-    const [issue] = parsed.error.issues
+    const issue = formatIssue ?? issues[0]
     return throwDifference(`${issue?.path.join('.') || 'The file'}: ${issue?.message}`)
   })
   if (!parsed.success || !isRecord(input)) return failed()
