@@ -46,7 +46,7 @@ import { findLoops, offerCollect } from './loops'
 import { checkMigrations, migrateNodes } from './migrate-nodes'
 import { checkMissingOutput } from './missing-output'
 import { type NodeView, viewOf } from './node-view'
-import { runOrder } from './order'
+import { compareText, runOrder, sortWiresByPort } from './order'
 import { placeNodes } from './parts'
 import type { Compiled } from './plan'
 import { type Catalogue, findBrick, type ResolvedNode, resolveNode } from './resolve'
@@ -83,7 +83,7 @@ export function compile(original: Graph, catalogue: Catalogue, options: CompileO
   const isRefused = expansion.graph.nodes.some((node) => findDefinition(original.meta.definitions, node))
   const found = [
     ...expansion.diagnostics.toSorted(compareDiagnostics),
-    ...(isRefused ? [] : [...checkMigrations(migrations), ...result.diagnostics]),
+    ...(isRefused ? [] : [...checkMigrations(migrations).toSorted(compareDiagnostics), ...result.diagnostics]),
   ]
   const diagnostics = expansion.instances.size > 0 ? locateDiagnostics(expansion, found) : found
   const nodes = expansion.instances.size > 0 ? withInstanceViews(result.nodes, expansion) : result.nodes
@@ -212,17 +212,8 @@ function withoutUnknownBricks(diagnostics: readonly Diagnostic[], catalogue: Cat
   return diagnostics.map(({ fix, ...rest }) => (fix && isKnown(fix) ? { ...rest, fix } : rest))
 }
 
-const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
-
 const compareDiagnostics = (a: Diagnostic, b: Diagnostic): number =>
   compareText(`${a.node ?? ''}/${a.code}/${a.port ?? ''}`, `${b.node ?? ''}/${b.code}/${b.port ?? ''}`)
-
-/** Sorts wires by their ports, so that diagnostics do not depend on the order in which wires were added. */
-const sortWiresByPort = (wires: readonly Wire[]): Wire[] =>
-  wires
-    .map((wire) => ({ wire, key: `${wire.to.node}/${wire.to.port}/${wire.from.node}/${wire.from.port}` }))
-    .sort((a, b) => compareText(a.key, b.key))
-    .map(({ wire }) => wire)
 
 function checkWireEndpoints(wires: readonly Wire[], nodes: ReadonlyMap<string, unknown>, diagnostics: Diagnostic[]): Wire[] {
   return wires.filter((wire) => {

@@ -5,7 +5,7 @@ import { type Graph, type GraphNode, graphNodeSchema, type Wire } from '../graph
 import { INPUT_VALUES } from '../graph/input-values'
 import { applyUpgrades } from '../graph/upgrade'
 import { type Catalogue, findBrick } from './catalogue'
-import { runOrder } from './order'
+import { runOrder, sortWiresByPort } from './order'
 import { reachOfChanges } from './reach-of-changes'
 import { guessOutputs, typeOf } from './resolve'
 import { hasRunsWithin, runTimesOf } from './run-times'
@@ -70,11 +70,12 @@ export function migrateNodes(graph: Graph, catalogue: Catalogue): NodeMigration[
   const nodes = new Map(running.nodes.map((node) => [node.id, node]))
   const bricks = new Map(running.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)]))
   const incoming = new Map<string, Wire[]>()
-  for (const wire of running.wires) incoming.set(wire.to.node, [...(incoming.get(wire.to.node) ?? []), wire])
+  for (const wire of sortWiresByPort(running.wires)) incoming.set(wire.to.node, [...(incoming.get(wire.to.node) ?? []), wire])
   const types = new Map<string, string>()
-  const trigger = running.nodes.find(({ id }) => bricks.get(id)?.kind === 'trigger')
+  const { order } = runOrder(running)
+  const trigger = nodes.get(order.find((id) => bricks.get(id)?.kind === 'trigger') ?? '')
 
-  for (const id of runOrder(running).order) {
+  for (const id of order) {
     const [node, brick, stored, wires = []] = [nodes.get(id), bricks.get(id), outdated.get(id), incoming.get(id)]
     if (!node || !brick) continue
     const inputs: InputTypes = {}

@@ -32,3 +32,13 @@ export function runOrder(graph: { nodes: readonly { id: string }[]; wires: reado
   const done = new Set(order)
   return { order, cyclic: [...ids].filter((id) => !done.has(id)).sort() }
 }
+
+/** Compares by code units, which is the same in every locale. */
+export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+/** Sorts wires by their ports, so that diagnostics do not depend on the order in which wires were added. */
+export const sortWiresByPort = (wires: readonly Wire[]): Wire[] =>
+  wires
+    .map((wire) => ({ wire, key: `${wire.to.node}/${wire.to.port}/${wire.from.node}/${wire.from.port}` }))
+    .sort((a, b) => compareText(a.key, b.key))
+    .map(({ wire }) => wire)
