@@ -2,7 +2,7 @@ import { Fault } from '../../../../bricks/kit'
 import { operatorsOf } from '../../../protocol/deploy/terms'
 import { checkCurrentClaim, isEnclaveRefusal } from '../../../protocol/enclave/check-enclave'
 import type { Problem } from '../../../protocol/health/findings/finding'
-import { type LoadedVersion, loadVersion } from '../../runs/load'
+import { loadSignedVersion, type SignedVersion } from '../../runs/load'
 import type { Check, HealthDeps } from './check'
 
 /** Repeats the check of `phat deploy --enclave`, because Intel lowers a machine’s rating when a flaw becomes known. */
@@ -12,12 +12,15 @@ export const enclavesCheck: Check = {
   plan: async (deps, running) =>
     running
       .filter(({ needsEnclaves }) => needsEnclaves)
-      .map(({ id, version }) => ({ ids: [id], read: async (previous) => check(deps, await loadVersion(deps, id, version), previous) })),
+      .map(({ id, version }) => ({
+        ids: [id],
+        read: async (previous) => check(deps, await loadSignedVersion(deps, id, version), previous),
+      })),
 }
 
 async function check(
   { store, verifyCurrentQuote }: HealthDeps,
-  { terms }: LoadedVersion,
+  { terms }: SignedVersion,
   previous: readonly Problem[],
 ): Promise<Problem[]> {
   const operators = operatorsOf(terms)
