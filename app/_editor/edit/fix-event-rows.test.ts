@@ -13,8 +13,8 @@ it('warns of base units in a row of “More events”, and its fix sets that row
     format: 'phat.graph/1',
     name: 'Alerts',
     nodes: [
-      { id: 'start', brick: 'chain-event', version: 3, config, position },
-      { id: 'notify', brick: 'notify', version: 5, config: { url: 'https://example.com/hook', message: '{{value}}' }, position },
+      { id: 'start', brick: 'chain-event', version: 4, config, position },
+      { id: 'notify', brick: 'notify', version: 7, config: { url: 'https://example.com/hook', message: '{{value}}' }, position },
     ],
     wires: [{ from: { node: 'start', port: 'arguments' }, to: { node: 'notify', port: 'value' } }],
     meta: {},

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { readSettings } from '@/bricks/kit'
-import { catalogueOf, emptyGraph, findBrick, type Graph, graphSchema, migrateGraph, type Wire } from '@/engine/core'
+import { catalogueOf, emptyGraph, findBrick, type Graph, type GraphNode, graphSchema, migrateGraph, type Wire } from '@/engine/core'
 import { compileGraph } from '../state/compiled'
 import { summariseGraph } from './summary'
 
@@ -11,13 +11,14 @@ const at = (text: string) => {
   const [node = '', port = ''] = text.split('.')
   return { node, port }
 }
+const SETTINGS: Record<string, GraphNode['config']> = { hysteresis: { upper: '3000', lower: '2900' } }
 /** A graph whose bricks are named after what they are. */
 const drawn = (...wires: [string, string][]): Graph => {
   const ids = [...new Set(wires.flat().map((end) => at(end).node))]
   const graph = {
     ...emptyGraph(),
     // Against the reading order, which is nobody’s business but the drawing’s.
-    nodes: ids.map((id, index) => ({ id, brick: id, version: 1, config: {}, position: { x: -index * 300, y: 0 } })),
+    nodes: ids.map((id, index) => ({ id, brick: id, version: 1, config: SETTINGS[id] ?? {}, position: { x: -index * 300, y: 0 } })),
     wires: wires.map(([from, to]): Wire => ({ from: at(from), to: at(to) })),
   }
   return migrateGraph(graph, catalogue)

@@ -8,6 +8,7 @@ import {
   type Graph,
   type GraphNode,
   type Json,
+  newestBrick,
   type Parameter,
   parseGraph,
 } from '@/engine/core'
@@ -23,7 +24,7 @@ const catalogue = catalogueOf(bricks)
 const node = (id: string, brick: string, config: GraphNode['config'] = {}): GraphNode => ({
   id,
   brick,
-  version: 1,
+  version: newestBrick(catalogue, brick)?.version ?? 1,
   config,
   position: { x: 0, y: 0 },
 })

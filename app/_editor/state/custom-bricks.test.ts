@@ -70,7 +70,7 @@ it('selects the instance for the id of a brick inside it', () => {
 const ids = Array.from({ length: 40 }, (_, at) => `n${at}`)
 const many: Graph = {
   ...emptyGraph(),
-  nodes: ids.map((id) => ({ id, brick: 'constant', version: 1, config: {}, position: { x: 0, y: 0 } })),
+  nodes: ids.map((id) => ({ id, brick: 'constant', version: 2, config: {}, position: { x: 0, y: 0 } })),
 }
 const filling = (name: string, nodes: string[]) =>
   ({ name, label: name, type: 'text', default: '1', settings: nodes.map((node) => ({ node, path: ['value'] })) }) as const

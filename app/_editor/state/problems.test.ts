@@ -40,7 +40,7 @@ describe('a brick that was just added', () => {
     ['contract-write', 'Enter the function.'],
     ['chain-event', 'Enter the event.'],
     ['constant', 'Enter the value.'],
-    ['hysteresis', 'Enter a value for “On at”. Until then, the example “3000” is used.'],
+    ['hysteresis', 'Enter a value for “On at”.'],
   ])('%s starts without its example', (id, message) => {
     expect(listed(build({ [id]: {} }))).toContainEqual(['unfinished', id, message])
   })

@@ -38,7 +38,10 @@ test('every file is valid, relies on no example, and explains its parameters', (
   expect(shipped.map(({ id }) => `${id.replace('custom:', '')}.json`)).toEqual(readdirSync('public/custom-bricks'))
   for (const definition of definitions) {
     const { diagnostics } = compile(graphOfDefinition(definition), catalogue)
-    expect(diagnostics.filter(({ code }) => code === 'setting_missing')).toEqual([])
+    // Each row of a repeated brick enters its own key.
+    const keySettings = definition.parameters.find(({ name }) => name === definition.repeat?.key)?.settings ?? []
+    const missing = diagnostics.flatMap(({ code, node, path }) => (code === 'setting_missing' ? { node, path: [path] } : []))
+    expect(missing).toEqual(keySettings)
     expect(definition.parameters.filter(({ help }) => !help)).toEqual([])
     expect(graphOfDefinition(definition).nodes).toEqual(definition.nodes)
   }

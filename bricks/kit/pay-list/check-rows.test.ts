@@ -27,13 +27,25 @@ function check(given, confirmation = undefined, amounts = READS.amounts) {
 it.each([
   ['dollars in only half of the rows', ['$1', '2'], undefined, [CURRENCY, '2']],
   ['euros that nobody has confirmed', ['€1', '€2'], undefined, [CURRENCY, CURRENCY]],
-  ['a stablecoin’s code in most rows', ['1 USDC', '2 USDC', '3 USDT'], undefined, ['1', '2', CURRENCY]],
+  ['dollars in most rows', ['1 USD', '$2', '3 USDT'], undefined, ['1', '2', CURRENCY]],
+  ['a stablecoin’s code that no row shows beside the token', ['1 USDC', '2 USDC'], undefined, [CURRENCY, CURRENCY]],
+  [
+    'that code if a row does',
+    [
+      { amount: '1 USDC', token: TOKEN },
+      { amount: '2 USDC', token: TOKEN },
+      { amount: '3 USDT', token: TOKEN },
+    ],
+    undefined,
+    ['1', '2', CURRENCY],
+  ],
   ['dollars in a list that was confirmed without a currency', ['$1'], {}, [CURRENCY]],
   ['pence among pounds', [{ currency: 'gbp' }, { currency: 'GBp' }], { currency: ['GBP'] }, ['1', CURRENCY]],
   ['a currency column that is ignored', [{ Currency: 'JPY' }], { ignoredFields: ['currency'] }, ['1']],
   ['columns that only mention a currency', [{ 'Currency rate': '1.1', 'Amount in local currency': '9' }], {}, ['1']],
   ['the currency of the amount', [{ amount_currency: 'JPY' }], {}, [CURRENCY]],
-  ['a token column', [{ token: 'DAI' }, { token: 'ref-12345' }, { token: TOKEN.toUpperCase() }], {}, [CURRENCY, '1', '1']],
+  ['a token column', [{ token: 'DAI' }, { token: 'ref-12345' }, { token: TOKEN.toUpperCase() }], {}, [CURRENCY, CURRENCY, '1']],
+  ['a token column that names no asset', [{ token: 'ref-12345' }, { token: 'ref-12346' }], {}, ['1', '1']],
   [
     'a confirmed column of any name',
     [{ in: 'EUR' }, { in: 'JPY' }, {}],

@@ -1,9 +1,17 @@
+import { bricks } from '../../../bricks'
 import { SAMPLE_CONSUMERS, SAMPLE_JOB_ID } from '../../contracts/sample-addresses'
 import { emptyGraph, type Graph, type GraphNode, graphSchema } from '../../workflow/graph/graph'
 
 type Config = GraphNode['config']
 
-const node = (id: string, brick: string, config: Config = {}) => ({ id, brick, version: 1, config, position: { x: 0, y: 0 } })
+const versionOf = (brick: string) => bricks.find(({ id }) => id === brick)?.version
+const node = (id: string, brick: string, config: Config = {}) => ({
+  id,
+  brick,
+  version: versionOf(brick),
+  config,
+  position: { x: 0, y: 0 },
+})
 const wire = (from: string, port: string, to: string, into: string) => ({ from: { node: from, port }, to: { node: to, port: into } })
 
 const TRIGGERS = {
@@ -21,7 +29,7 @@ export function priceAnswer(protocol: keyof typeof TRIGGERS, trigger: Config = {
     ...emptyGraph(),
     nodes: [
       node('trigger', 'request', { protocol, consumers: [SAMPLE_CONSUMERS.functions], ...TRIGGERS[protocol], ...trigger }),
-      { ...node('symbol', 'json-select', { path: isFunctions ? '$[0]' : '$.symbol', as: 'text' }), version: 7 },
+      node('symbol', 'json-select', { path: isFunctions ? '$[0]' : '$.symbol', as: 'text' }),
       node('market', 'lookup', { table: { ETH: '/eth' } }),
       node('fetch', 'http-fetch', { url: 'https://api.example.com/eth' }),
       node('price', 'json-select', { path: '$.price', as: 'decimal' }),

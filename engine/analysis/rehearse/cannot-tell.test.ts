@@ -98,11 +98,6 @@ test('a refused run whose state is no longer stored', async () => {
   expect(await verdictOn({ ...refused, state: { version: 0, values: {} } }, guardedGraph)).toMatchObject(because('not_reproduced'))
 })
 
-test('HTTP fetch 3 needs the paging headers of a list, which version 2 did not record', async () => {
-  const listed = await record(atVersion(feedGraph, 'fetch', 2), { respond: () => ({ price: 100, data: [{ id: 1 }] }) })
-  expect(await verdictOn(listed, feedGraph)).toMatchObject(because('not_recorded'))
-})
-
 test('a trigger of another kind', async () => {
   const scheduled = graphOf({ ...SOURCE, start: ['cron'], write: ['feed-write'] }, `${SOURCE_WIRES} agree.value>write.value`)
   expect(await verdictOn(plain, scheduled)).toMatchObject(because('trigger_changed'))

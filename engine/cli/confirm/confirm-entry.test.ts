@@ -10,8 +10,8 @@ import { readArguments } from './read-arguments'
 const folder = mkdtempSync(join(tmpdir(), 'confirm-entry-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-async function confirmWith(guards: object, price: number, flags: string[], version?: number) {
-  const graph = feedOf('TKN / USD', { a: sources('USD', [guards], version) }, 'a.value')
+async function confirmWith(guards: object, price: number, flags: string[]) {
+  const graph = feedOf('TKN / USD', { a: sources('USD', [guards]) }, 'a.value')
   const file = join(folder, 'response.json')
   writeFileSync(file, JSON.stringify({ price }))
   const [source] = readArguments(['feed.json', '--response', file, ...flags]).sources
@@ -47,13 +47,8 @@ test.each([
   expect((await confirmWith(fixed, price, flags)).objection).toEqual(objection && expect.stringMatching(objection))
 })
 
-test.each([
-  [['--range', 'proposed'], 1, 'needs version 2'],
-  [['--invert'], 1, 'needs version 2'],
-  [['--announced', 'wait'], 1, 'needs version 2'],
-  [['--quote', 'EUR'], 2, 'needs the setting “pair”'],
-])('%j is refused for version %i of Sources without a pair', async (flags, version, message) => {
-  await expect(confirmWith(fixed, 20, flags, version)).rejects.toThrow(message)
+test('--quote is refused for Sources without a pair', async () => {
+  await expect(confirmWith(fixed, 20, ['--quote', 'EUR'])).rejects.toThrow('needs the setting “pair”')
 })
 
 test('a source stays inverted when it is confirmed again, unless --no-invert is given', async () => {

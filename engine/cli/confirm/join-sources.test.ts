@@ -60,11 +60,10 @@ test('values that are all close to 1 get a note about their direction, and --quo
   await expect(join([[2, '--quote', 'EUR']])).rejects.toThrow('--quote needs a pair')
 })
 
-test('a source is added only to a Sources brick of version 2 that is named or alone', () => {
-  const graph = feedOf('', { old: sources('USD', [{}], 1), next: sources('USD') }, 'next.value')
+test('a source is added only to a Sources brick that is named or alone', () => {
+  const graph = feedOf('', { first: sources('USD'), next: sources('USD') }, 'next.value')
   expect(findSourcesBrick(graph, 'next', '--reader').id).toBe('next')
-  expect(() => findSourcesBrick(graph, undefined, '--reader')).toThrow('--reader old, --reader next')
-  expect(() => findSourcesBrick(graph, 'old', '--reader')).toThrow('needs version 2')
+  expect(() => findSourcesBrick(graph, undefined, '--reader')).toThrow('--reader first, --reader next')
 })
 
 test('a leading option goes to the sources that it fits, and the pair counts wherever it stands', () => {

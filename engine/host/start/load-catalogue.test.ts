@@ -3,8 +3,8 @@ import { bricks } from '../../../bricks'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { loadCatalogue, loadWholeCatalogue } from './load-catalogue'
 
-it('loads bricks with their earlier versions, and no others', async () => {
-  expect([...(await loadCatalogue(['round', 'median', 'round'])).keys()].sort()).toEqual(['median@1', 'round@1', 'round@2'])
+it('loads the named bricks, and no others', async () => {
+  expect([...(await loadCatalogue(['round', 'median', 'round'])).keys()].sort()).toEqual(['median@1', 'round@2'])
 })
 
 it('gives nothing for what no brick is called', async () => {

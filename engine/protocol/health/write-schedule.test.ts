@@ -44,7 +44,7 @@ it.each<[Parameters<typeof graphOf>[0], string, boolean]>([
   [{ b: ['rate-limit'] }, 'a.value>b.value', false],
   [{ b: ['dedupe'] }, 'a.value>b.value', false],
   [{ b: ['change'] }, 'a.value>b.value', false],
-  [{ b: ['counter'], c: ['hysteresis'] }, 'a.value>c.value c.turnedOn>b.reset tick.run>b.run', true],
+  [{ b: ['counter'], c: ['hysteresis', { upper: '3000', lower: '2900' }] }, 'a.value>c.value c.turnedOn>b.reset tick.run>b.run', true],
   [{ b: ['counter'] }, 'a.reached>b.run', false],
 ])('promises a write after a Counter and %j, wired as %s: %s', (nodes, wires, isPromised) => {
   const all: typeof nodes = { tick: ['interval', { everyMs: 15_000 }], a: ['counter'], write: ['feed-write'], ...nodes }

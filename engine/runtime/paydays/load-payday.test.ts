@@ -58,6 +58,7 @@ test.each([
     run: async (id) => runs.get(id) ?? null,
     itemState: async () => ({ closedAs }),
     version: async (id, n) => storedVersionOf(id, n, rent),
+    drawingText: async () => undefined,
   }
   expect(await loadPayday({ store, catalogue }, { deployment: idOf(1), version: 1, fromMs: 100, run: ids[known] })).toMatchObject(expected)
 })

@@ -116,7 +116,7 @@ test('of several signatures the owner chooses', () => {
 })
 
 test('a signature pasted from a source is mended, and says nothing against the wires behind it', () => {
-  const signature = 'function setPrice(uint256 price) external;'
+  const signature = 'function setPrice(uint256 price) external {'
   const graph = chain(
     { brick: 'price-oracle' },
     { brick: 'median', by: 'price>value' },

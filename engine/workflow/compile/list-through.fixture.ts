@@ -5,8 +5,8 @@ import { graphOf, payListSettings } from './safe-calls.fixture'
 export type ListStep = [brick: string, settings: Record<string, unknown>, input: string]
 
 export const selectRows = (path: string, settings = {}): ListStep => ['json-select@7', { path, as: 'json', ...settings }, 'json']
-export const csvRows = (settings = {}): ListStep => ['csv@5', settings, 'value']
-export const SCRIPT: ListStep = ['script@2', { code: 'return inputs.rows', inputs: { rows: 'json' }, output: 'json' }, 'rows']
+export const csvRows = (settings = {}): ListStep => ['csv@6', settings, 'value']
+export const SCRIPT: ListStep = ['script@3', { code: 'return inputs.rows', inputs: { rows: 'json' }, output: 'json' }, 'rows']
 export const FILTERED = selectRows('$.rows[?@.status == "due"]', { take: 'all' })
 
 /** A manual workflow that pays a fetched list after these bricks, and sends the payment’s summary. */
@@ -16,11 +16,11 @@ export function listThrough(steps: readonly ListStep[], settings = {}, message =
   return graphOf(
     {
       start: ['manual@1'],
-      fetch: ['http-fetch@6', { url: 'https://books.example/list', expect: isText ? 'text' : 'json' }],
+      fetch: ['http-fetch@7', { url: 'https://books.example/list', expect: isText ? 'text' : 'json' }],
       ...Object.fromEntries(steps.map(([brick, config], at) => [`step${at}`, [brick, config]])),
       agree: ['identical@1'],
       pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
-      tell: ['notify@6', { url: 'https://chat.example/hook', message }],
+      tell: ['notify@7', { url: 'https://chat.example/hook', message }],
     },
     [
       'start.run > fetch.run',

@@ -16,8 +16,8 @@ test.each([
 ])('a fetched list whose event %s', (_, settings, wires, expected) => {
   const graph = graphOf(
     {
-      start: ['chain-event@3', event],
-      fetch: ['http-fetch@6', { url: 'https://pay.test/due' }],
+      start: ['chain-event@4', event],
+      fetch: ['http-fetch@7', { url: 'https://pay.test/due' }],
       agree: ['identical@1'],
       pay: ['safe-calls@3', { ...payListSettings(), ...settings }],
     },
@@ -34,10 +34,10 @@ test.each([
 ])('two merged lists, where a condition on the event %s', (_, wires, expected) => {
   const graph = graphOf(
     {
-      start: ['chain-event@3', event],
-      which: ['condition@1', { operator: 'gt', right: '1' }],
-      a: ['http-fetch@6', { url: 'https://pay.test/a' }],
-      b: ['http-fetch@6', { url: 'https://pay.test/b' }],
+      start: ['chain-event@4', event],
+      which: ['condition@3', { operator: 'gt', right: '1' }],
+      a: ['http-fetch@7', { url: 'https://pay.test/a' }],
+      b: ['http-fetch@7', { url: 'https://pay.test/b' }],
       merge: ['merge@1'],
       agree: ['identical@1'],
       pay: ['safe-calls@3', payListSettings()],

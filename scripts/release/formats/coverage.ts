@@ -23,7 +23,7 @@ export const EXEMPTIONS: Readonly<Record<string, readonly string[]>> = {
   'It belongs to the quotes of simulated workers, which are made again on demand.': domains(
     'network-worker/1 program/1 quote/1 quote-nonce/1 vendor-key/1',
   ),
-  'It protects a session, which would expire soon after its recording.': domains('owner-session/1 session/1 token-id/1'),
+  'It protects a session, which would expire soon after its recording.': domains('owner-session/1 token-id/1'),
   'A node’s checkpoint is only compared after a rollback of its journal, and a recording has one copy of the journal.':
     domains('checkpoint/1'),
   'It only matches a call whose state was not stored with a later one, and the recorded calls store theirs when signed.': domains('work/1'),

@@ -9,7 +9,7 @@ import { SENDER_SETTINGS } from '@/engine/analysis/consequences/broken-callers'
 import { consequenceKey } from '@/engine/analysis/consequences/consequence'
 import { BRICK_RULES, GUARDS, SHARED_RULES } from '@/engine/analysis/consequences/known-changes'
 import { brickOf, catalogue, contentOf, isInUse } from '@/engine/analysis/consequences/version'
-import { type DeploymentTerms, emptyGraph, type Graph, type GraphNode, graphSchema, newestBrick } from '@/engine/core'
+import { type DeploymentTerms, emptyGraph, type Graph, type GraphNode, graphSchema, migrateGraph, newestBrick } from '@/engine/core'
 import { payoutGraph } from '@/engine/workflow/upgrade/payout.fixture'
 import type { DeployForm } from '../deploy-form'
 import { addressOfByte, formOf, LOCAL, localChain, runningTerms, someOperators } from '../sheet.fixture'
@@ -224,9 +224,8 @@ it.each<[string, Upgrade]>([
 ])('lists nothing for %s', (_name, upgrade) => expect(listAdded(upgrade)).toEqual([]))
 
 it('needs no acknowledgement for the settings that the upgrade of a brick fills in', () => {
-  const [old] = contentOf(firstVersion)?.plan.steps.slice(-1) ?? []
-  const graph = withSettings('pay', brickOf(old)?.replaced?.upgrade?.(old.config), payout)
-  expect(graph.nodes.at(-1)?.config).not.toEqual(payout.nodes.at(-1)?.config)
+  const graph = migrateGraph(firstVersion, catalogue)
+  expect(graph.nodes.at(-1)?.config).toMatchObject({ decimalsOf: { amount: 8 } })
   expect(explainUnconfirmed(listAdded({ was: firstVersion, graph, feeds: [] }), [])).toBeUndefined()
 })
 

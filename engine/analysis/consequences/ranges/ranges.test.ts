@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { compile } from '../../../workflow/compile/compile'
 import { type Drawn, feedOf, oracle, sources } from '../../../workflow/compile/feed-names/feeds.fixture'
+import { migrateGraph } from '../../../workflow/compile/migrate-graph'
 import type { Graph } from '../../../workflow/graph/graph'
-import { applyUpgrades, upgradeFixOf } from '../../../workflow/graph/upgrade'
 import { listChangedOutputs } from '../changed-outputs'
 import { listUnguardedSources } from '../unguarded-sources'
 import { catalogue, contentOf } from '../version'
@@ -48,11 +47,10 @@ test('the percentage is from the dry run if there is one, and is left out if no 
   expect(fallsOf(bounded({ min: '16' }), new Map())[0]).toMatch(/^A fall below 16 would stop/)
 })
 
-test('upgrading Sources 1 asks about its ranges, and a kept range is still reported', () => {
+test('upgrading Sources 1 keeps its ranges, which are still reported and can be loosened', () => {
   const old = listed([range(), range(), range()], 1)
-  const diagnostic = compile(old, catalogue).diagnostics.find(({ code }) => code === 'newer_version')
-  expect(diagnostic.fix).toBeUndefined()
-  const [kept, loose] = [upgradeFixOf(diagnostic), diagnostic.choices[1]].map((fix) => applyUpgrades(old, [fix]))
+  const kept = migrateGraph(old, catalogue)
+  const loose = { ...kept, nodes: kept.nodes.map((node) => (node.id === 'a' ? loosenRange(node) : node)) }
   expect(loosenedBy(old, kept)).toEqual([])
   expect(listOverrulingRanges(contentOf(kept))).toMatchObject([{ node: 'a' }])
   expect(loosenedBy(old, loose)).toEqual([expect.stringContaining('outrank')])

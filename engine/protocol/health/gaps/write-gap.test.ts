@@ -5,6 +5,7 @@ import { isOpenAt } from '../../../../bricks/kit/hours/schedule'
 import type { Nodes } from '../../../analysis/stress/stress.fixture'
 import { bundleOf, feedGraph, guardedGraph } from '../../../runtime/testing/installation.fixture'
 import { catalogueOf } from '../../../workflow/compile/resolve'
+import type { Graph } from '../../../workflow/graph/graph'
 import { marketsGraph } from '../../agree/markets.fixture'
 import { availabilityOf } from '../../evaluate/availability'
 import { tailProgram } from '../../evaluate/bundle-programs'
@@ -21,8 +22,8 @@ type Trigger = Parameters<typeof feedGraph>[1]
 const cron = (expression: string): Trigger => ({ brick: 'cron', config: { expression } })
 const gapOf = (graph: ReturnType<typeof feedGraph>) => writeGapsOf(bundleOf(graph).content, catalogue, nowMs)('write')
 
-it('is an old Deviation’s heartbeat plus an interval, or the interval without a heartbeat', () => {
-  expect(gapOf(guardedGraph('https://api.example.com', cron('*/5 * * * *')))).toBe(65 * MINUTE)
+it('is a Deviation’s heartbeat, or the interval without a heartbeat', () => {
+  expect(gapOf(guardedGraph('https://api.example.com', cron('*/5 * * * *')))).toBe(60 * MINUTE)
   expect(gapOf(feedGraph('https://api.example.com', cron('0 9 * * 1-5')))).toBe(24 * 60 * MINUTE)
 })
 
@@ -101,12 +102,10 @@ it.each([
   expect(quietIntervalsOf(contentOf(at('0 */6 * * *'), heartbeatMs), catalogue, nowMs)('coin-feed')).toBe(intervalMs)
 })
 
-it('only a new Deviation’s heartbeat is an upper limit, and only the shortest heartbeat decides', () => {
-  const isUpperLimit = (oldMs: number) => {
-    const graph = marketsGraph(['coin', 'stock'], { 'stock-gate': ['deviation', { heartbeatMs: oldMs }, 2] })
-    return isMaxSkipUpperLimit(bundleOf(graph).content, catalogue)
-  }
-  expect([2 * HOUR, HOUR / 2].map(isUpperLimit)).toEqual([true, false])
+it('a heartbeat is an upper limit, unless another feed is written in every run', () => {
+  const isUpperLimit = (graph: Graph) => isMaxSkipUpperLimit(bundleOf(graph).content, catalogue)
+  expect(isUpperLimit(marketsGraph(['coin', 'stock'], { 'stock-gate': ['deviation', { heartbeatMs: HOUR / 2 }] }))).toBe(true)
+  expect(isUpperLimit(marketsGraph(['coin'], { always: ['feed-write', { description: 'always' }] }, 'coin.value>always.value'))).toBe(false)
 })
 
 it.each([

@@ -1,6 +1,8 @@
+import { bricks } from '../../../../bricks'
 import { systemClock } from '../../../adapters/clock/system-clock'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import type { Problem } from '../../../protocol/health/findings/finding'
+import { catalogueOf } from '../../../workflow/compile/catalogue'
 import { bundleOf, feedGraph } from '../../testing/installation.fixture'
 import type { Reading } from './check'
 
@@ -11,8 +13,8 @@ const bundle = bundleOf(feedGraph('https://source.example'))
 export function oneVersion(terms: Partial<DeploymentTerms>, startMs: number) {
   const time = { nowMs: startMs }
   const version = { n: 1, bundleId: bundle.id, bundleText: bundle.text, signedAct: { act: { terms } } }
-  const store = { version: async () => ({ deployment: { id: ID }, version }) }
-  const deps = { store, clock: { ...systemClock, nowMs: () => time.nowMs }, chains: new Map() }
+  const store = { version: async () => ({ deployment: { id: ID }, version }), drawingText: async () => undefined }
+  const deps = { store, catalogue: catalogueOf(bricks), clock: { ...systemClock, nowMs: () => time.nowMs }, chains: new Map() }
   const chains = Object.entries(terms.chains ?? {})
   const activity = {
     id: ID,

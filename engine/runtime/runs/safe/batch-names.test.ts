@@ -21,6 +21,7 @@ test.each([
     run: async (id) => runs.find((run) => run.id === id),
     agreement: async () => null,
     version: async (id, n) => storedVersionOf(id, n, bundle),
+    drawingText: async () => undefined,
   }
   const names = await loadBatchNames({ catalogue: catalogueOf(bricks), store }, { run: { triggerKey: `retry/${old}/0` } }, 0)
   expect(names).toEqual({ ids: new Map() })

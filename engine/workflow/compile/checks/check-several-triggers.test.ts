@@ -6,11 +6,11 @@ import { graphSchema } from '../../graph/graph'
 import { compile } from '../compile'
 import { catalogueOf } from '../resolve'
 
-function diagnose(version: number, chain = 'eip155:31337') {
+function diagnose(chain = 'eip155:31337') {
   const trigger = (id: string, config: object) => ({
     id,
     brick: 'chain-event',
-    version,
+    version: chainEvent.version,
     position: { x: 0, y: 0 },
     config: { contract: `0x${'1'.repeat(40)}`, event: `${id}(address owner)`, ...config },
   })
@@ -20,12 +20,11 @@ function diagnose(version: number, chain = 'eip155:31337') {
   return { message: found.message, fixes: fixesOf(found).map(({ kind }) => kind) }
 }
 
-it('points a second Chain event to the setting that replaces it, and offers the version that has it', () => {
+it('points a second Chain event to the setting that replaces it', () => {
   const message = expect.stringContaining(`“${chainEvent.config.shape.moreEvents.meta().title}”`)
-  expect(diagnose(3)).toEqual({ message, fixes: ['remove-node'] })
-  expect(diagnose(2)).toEqual({ message, fixes: ['upgrade-node', 'remove-node'] })
+  expect(diagnose()).toEqual({ message, fixes: ['remove-node'] })
 })
 
 it('asks for a second workflow if the chains differ', () => {
-  expect(diagnose(3, 'eip155:1').message).toContain('split the workflow in two')
+  expect(diagnose('eip155:1').message).toContain('split the workflow in two')
 })

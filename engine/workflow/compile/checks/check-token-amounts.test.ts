@@ -36,7 +36,7 @@ it.each<[string, Step[]]>([
   ['a message', [event({}), ['round', 2, {}], notify]],
   ['an unnamed field', [event({ event: 'Transfer(address indexed, address indexed, uint256)', where: { arg2: '> 5' } })]],
   ['a condition', [event({}), ['condition', 2, { operator: 'gt', right: '5' }, 'left']]],
-  ['hysteresis', [event({}), ['hysteresis', 1, {}]]],
+  ['hysteresis', [event({}), ['hysteresis', 1, { upper: '3000', lower: '2900' }]]],
   ['a formula that compares', [event({}), ['formula', 2, { expression: 'value > 1000' }]]],
   ['a field of a struct', [event({ event: ORDER }), select('$.amount', 'order'), notify]],
   ['a filter on whole tokens', [event({ decimals: 18, where: { value: '>= 1000000000000000000' } })]],

@@ -12,12 +12,11 @@ const source: ConfirmedSource = {
 }
 
 test.each([
-  [3, {}, true],
-  [3, { isPrice: false }, false],
-  [3, { pair: 'TKN/USD' }, undefined],
-  [2, {}, undefined],
-])('a price that joins Sources %i with %j leaves “Market price” at %s', (version, config, isPrice) => {
-  const node = { id: 'sources', brick: 'sources', version, config, position: { x: 0, y: 0 } }
+  [{}, true],
+  [{ isPrice: false }, false],
+  [{ pair: 'TKN/USD' }, undefined],
+])('a price that joins Sources with %j leaves “Market price” at %s', (config, isPrice) => {
+  const node = { id: 'sources', brick: 'sources', version: 3, config, position: { x: 0, y: 0 } }
   expect(storeSource({ ...emptyGraph(), nodes: [node] }, node, source).nodes[0]?.config.isPrice).toBe(isPrice)
 })
 
