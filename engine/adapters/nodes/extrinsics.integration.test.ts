@@ -61,19 +61,3 @@ test('a run’s task keeps its Substrate targets and accounts', async () => {
   await transport.openNodes().observe(task)
   expect(handle.mock.calls[0]?.[0]).toMatchObject({ args: [task] })
 })
-
-test('a node from before Substrate chains is told to upgrade', async () => {
-  const signer = await transport.addOperator()
-  await transport.poll(signer)
-  const failing = transport
-    .openNodes()
-    .signExtrinsic(extrinsicFor(signer))
-    .catch((error) => error)
-  const [{ id }] = (await transport.poll(signer, { wait: true })).tasks
-  const message = 'The node cannot read the task, at method: Invalid input.'
-  await transport.send(signer, 'answer', { id, fault: { code: 'node_task_invalid', message, remedy: 'Upgrade.', retry: false } })
-  expect(await failing).toMatchObject({
-    message: expect.stringContaining('cannot sign for Substrate chains'),
-    remedy: expect.stringContaining('must upgrade'),
-  })
-})

@@ -44,7 +44,7 @@ test.each([
     'insert into deployment_version (deployment_id, n, bundle_cid, signed_act, created_ms) values ($1, 2, $2, $3, $4)',
     ...[id, version.bundleId, upgrade, CHANGE_MS],
   )
-  expect(await record({ ...(await loadVersion({ store }, id, 2)), id }, { gaps, timeMs })).toEqual([status])
+  expect(await record({ ...(await loadVersion(depsAt({ nowMs: 0 }), id, 2)), id }, { gaps, timeMs })).toEqual([status])
 })
 
 test.each([

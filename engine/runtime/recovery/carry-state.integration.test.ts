@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { payoutBundle, taskOf, upgradeOf } from '../member/task.fixture'
-import { loadVersion } from '../runs/load'
+import { loadSignedVersion } from '../runs/load'
 import { findPendingCarry } from './carry-state'
 import { openStoredVersions } from './stored-versions.fixture'
 
@@ -22,7 +22,7 @@ test.each([
 ])('the consent that carries the state for %s', async (_, changes, writer, consenting) => {
   // Each act has the number of its version as its nonce.
   const upgrades = changes.map((change, at) => upgradeOf(onOperators, at + 2, change))
-  const newest = await loadVersion({ store }, await deploy(first, upgrades), upgrades.length + 1)
+  const newest = await loadSignedVersion({ store }, await deploy(first, upgrades), upgrades.length + 1)
   const carry = await findPendingCarry({ store }, newest, { version: 7, values: {} }, writer)
   expect(carry && [carry.signedAct.act.nonce, carry.row, carry.state.version]).toEqual(consenting ? [consenting, 7, 5] : null)
 })

@@ -8,8 +8,8 @@ import { estimateSpending } from './estimate-spending'
 const { query, deploy, depsAt } = await openStoredDeployments()
 const trigger = { brick: 'cron', config: { expression: '0 * * * *', timeZone: 'UTC' } }
 const [hourly, heartbeat] = [feedGraph, guardedGraph].map((build) => build('https://source.example', trigger))
-// The write follows at the first run after the heartbeat has expired.
-heartbeat.nodes.find(({ id }) => id === 'guard').config.heartbeatMs = 11 * 3_600_000
+// The write is made in the last run before the heartbeat expires.
+heartbeat.nodes.find(({ id }) => id === 'guard').config.heartbeatMs = 13 * 3_600_000
 const webhook = rowGraph({ ...feedWrite, id: 'write' })
 const targets = { write: [CHAIN, 'eip155:2'].map((chain) => ({ chain, contract: 'feed' })) }
 

@@ -1,6 +1,7 @@
 import { compact } from '@polkadot-api/substrate-bindings'
 import { bytesToHex, concatHex, numberToHex, zeroHash } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { bricks } from '../../../../bricks'
 import { Fault } from '../../../../bricks/kit'
 import { assetHub as metadata } from '../../../../bricks/kit/substrate/asset-hub.fixture'
 import { substrateCallConfig } from '../../../../bricks/substrate-call/config'
@@ -12,6 +13,7 @@ import { sampleAct } from '../../../protocol/deploy/sample-act.fixture'
 import { encodeMark } from '../../../protocol/polkadot/feed-value'
 import { callOfIntent } from '../../../protocol/polkadot/intent-call'
 import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
+import { catalogueOf } from '../../../workflow/compile/catalogue'
 import { substrateDestination } from '../../destinations/substrate'
 import { payoutBundle } from '../../member/task.fixture'
 import { recordMarkedRun } from '../../substrate/settlements'
@@ -19,6 +21,7 @@ import { dueRun } from '../../testing/runs.fixture'
 import { confirmDelivery } from '../results/confirm-delivery'
 import { compareMarkedCall } from './compare-marked-call'
 
+const catalogue = catalogueOf(bricks)
 const FINAL = 10_000
 const word = (number) => numberToHex(number, { size: 32 })
 const [OURS, OTHER] = ['0x0007', '0x0008'].map((remoteCall) =>
@@ -98,7 +101,7 @@ test.each([
     validUntil: 20_000n,
   }
   await store.queueSettlements([{ ...signed, run, slot: 0, receiver: report.receiver, report: body }], 1)
-  const deps = { store, clock: { nowMs: () => 2 }, chains: new Map(), substrateChains: new Map([[call.chain, chain]]) }
+  const deps = { store, catalogue, clock: { nowMs: () => 2 }, chains: new Map(), substrateChains: new Map([[call.chain, chain]]) }
   await recordMarkedRun(deps, await store.settlements(run), { ...(await chain.final()), hash: zeroHash })
   expect(await store.settlements(run)).toMatchObject([{ status: verdict === 'same' ? 'final' : 'abandoned' }])
 })
@@ -120,7 +123,7 @@ test.each([
 ])('a message that is repeated after a restore is not sent, and counts as %s', async (_, payload, event) => {
   const store = { advance: vi.fn(async () => true), queueSettlements: vi.fn() }
   const substrateChains = new Map([[call.chain, chainOf([payload])]])
-  const deps = { store, clock: { nowMs: () => 0 }, chains: new Map(), substrateChains, gaps: [{ fromMs: 500, toMs: 900 }] }
+  const deps = { store, catalogue, clock: { nowMs: () => 0 }, chains: new Map(), substrateChains, gaps: [{ fromMs: 500, toMs: 900 }] }
   const run = { id: report.run, turn: 'active', triggerKey: 'message', dueMs: FINAL }
   await substrateDestination.deliver(deps, { run, terms: { validityMs: 1 } }, [{ report: { ...report, ...repeated } }])
   expect([store.advance.mock.calls, store.queueSettlements.mock.calls]).toMatchObject([[[{ events: [event] }]], [[[], 0]]])
