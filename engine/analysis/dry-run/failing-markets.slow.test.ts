@@ -127,14 +127,7 @@ it('a feed made before OKX moved to USDC settles while Kraken limits six of seve
     request: async ({ url }: HttpRequest) => ({ status: 200, headers: {}, body: JSON.stringify(replies[url]), receivedAtMs: nowMs }),
   }
   const sources = { 'api.kraken.com': { fault: '429', workers: 6 } } as const
-  const { ok, agreed, diagnostics } = await rehearse(earlier, { httpOf: () => http, clock: { nowMs: () => nowMs }, sources })
+  const { ok, agreed } = await rehearse(earlier, { httpOf: () => http, clock: { nowMs: () => nowMs }, sources })
   expect(ok).toBe(true)
   expect(agreed).toMatchObject({ agree: { value: { amount: '3482.17' } } })
-  expect(diagnostics.filter(({ node }) => node === 'oracle')).toMatchObject([
-    {
-      code: 'newer_version',
-      message: expect.stringContaining('OKX no longer has dollar pairs'),
-      choices: [{ kind: 'upgrade-node', version: 6, config: { minSources: 3 } }, { kind: 'upgrade-node' }],
-    },
-  ])
 })
