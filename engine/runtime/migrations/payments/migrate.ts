@@ -20,12 +20,15 @@ export function startPaymentMigration(deps: MigrationDeps): PollLoop & { hasTrie
   let failures = 0
   let hasTried = false
   const loop = startPollLoop({ clock, onError, retryMs: FIRST_RETRY_MS }, async ({ signal }) => {
-    const isDue = await store.hasPaymentsToMigrate()
-    const isComplete = !isDue || (await untilAborted(signal, migratePayments(deps, signal)))
-    hasTried = true
-    if (!isComplete) return backoffDelayMs(failures++, FIRST_RETRY_MS, MAX_RETRY_MS)
-    if (isDue) await store.finishPaymentMigration()
-    return DAY_MS
+    try {
+      const isDue = await store.hasPaymentsToMigrate()
+      const isComplete = !isDue || (await untilAborted(signal, migratePayments(deps, signal)))
+      if (!isComplete) return backoffDelayMs(failures++, FIRST_RETRY_MS, MAX_RETRY_MS)
+      if (isDue) await store.finishPaymentMigration()
+      return DAY_MS
+    } finally {
+      hasTried = true
+    }
   })
   return { ...loop, hasTried: () => hasTried }
 }
