@@ -41,7 +41,10 @@ export default defineBrick({
   inputs: { value: { title: 'Value', accepts: ['any'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json', at: 'time', first: 'bool' }),
   stateful: true,
-  state: { delaysValue: true },
+  state: {
+    delaysValue: true,
+    storesSpelling: ({ value }) => !['decimal', 'price', 'time', 'bool'].includes(value?.kind ?? ''),
+  },
   check: ({ config, inputs }) => (config.atFirst === 'default' && inputs.value ? checkDefault(config.otherwise, inputs.value) : []),
   codes: {
     state_too_large: {

@@ -31,7 +31,7 @@ export default defineBrick({
   config,
   ...scriptDefinition,
   stateful: true,
-  state: { code: ({ code }) => code },
+  state: { code: ({ code }) => code, storesSpelling: () => true },
   check: ({ config }) => [...scriptDefinition.check({ config }), ...checkInputNames(config)],
   migrate,
   summaryPhrase: () => 'run code that keeps state between runs',

@@ -1,4 +1,5 @@
 import type { Value } from '../types/values'
+import type { InputTypes } from './ports'
 
 /** How a brick’s result depends on earlier runs. The engine orders runs by it, and an upgrade checks which state it would lose. */
 export interface StateTraits<Config> {
@@ -30,6 +31,11 @@ export interface StateTraits<Config> {
    * `capacity` of them are kept. An upgrade that loses keys needs the owner’s confirmation.
    */
   storedKeys?(config: Config): { input: string; format: string; capacity: number }
+  /**
+   * For other stateful bricks: whether their state can hold an input of these types as it is spelled, such as an id. An upgrade that may
+   * change the spelling needs the owner’s confirmation. Numbers and times have only one spelling.
+   */
+  storesSpelling?(inputs: InputTypes): boolean
   /** For bricks whose state is written and read by the user’s code: that code. An upgrade that changes it gets a warning. */
   code?(config: Config): string
   /** The outputs of a stateful brick whose values depend on earlier runs, if its others only pass an input on or filter it. The default is all. */

@@ -104,7 +104,7 @@ function explain(discarded: DiscardedState, checkSource: string): [change: strin
       return ['identifies values in another way, so its stored keys no longer match', `Keep its settings and version, or ${checkSource}.`]
     case 'input':
       return [
-        'gets another input, so its stored keys may no longer match',
+        'gets another input, so what it has stored may no longer match',
         `Check that the same data still gives the same value, or ${checkSource}.`,
       ]
     case 'capacity':

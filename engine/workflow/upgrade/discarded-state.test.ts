@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { bricks } from '../../../bricks'
 import { bundleOf, graphOf } from '../../analysis/rehearse/record.fixture'
 import { triggerOf } from '../../protocol/schedule/due'
 import { payListSettings } from '../compile/safe-calls.fixture'
@@ -48,6 +49,30 @@ it.each([
       'start.run>api.run api.body>pick.json pick.value>agree.value agree.value>pay.items',
     )
   expect(discarded(listAt('$.invoices[*]'), listAt(path))).toEqual(expected)
+})
+
+it.each([
+  ['Dedupe', 'dedupe', 'text', ['memory input: pay']],
+  ['a stateful script', 'stateful-script', 'text', ['memory input: pay']],
+  ['Previous with a text', 'previous', 'text', ['memory input: pay']],
+  ['Previous with a number', 'previous', 'decimal', []],
+  ['Deviation', 'deviation', 'decimal', []],
+  ['Only once, which stores no value', 'once', 'text', []],
+])('compares %s behind a corrected brick', (_, brick, as, expected) => {
+  const wires = 'agree.value>memory.value memory.value>pay.id'
+  const next = structuredClone(versionOf(payoutGraph({ id: 'memory', wires })))
+  const stepOf = ({ content }, node) => content.plan.steps.find(({ id }) => id === node)
+  const { version, config } = bricks.find(({ id }) => id === brick)
+  Object.assign(stepOf(next, 'memory'), { brick, version, config: config.parse({}) })
+  next.content.types['agree.value'] = as
+  const running = structuredClone(next)
+  const list = () =>
+    listDiscardedState(running, next, catalogue, { isChangeover: false }).map((one) => `${one.step.id} ${one.cause}: ${one.calls}`)
+  expect(list()).toEqual([])
+  stepOf(running, 'pick').change = 'A number keeps its plain digits.'
+  expect(list()).toEqual(expected)
+  stepOf(next, 'memory').config.code = 'return { value: 1, state }'
+  expect(list(), 'new code needs no confirmation, and must not hide this loss').toEqual(expected)
 })
 
 it('lists all state before a call in a changeover, and offers no rename', () => {

@@ -1,5 +1,5 @@
 import type { BundleContent, BundleStep } from '../bundle/bundle'
-import { accountOf } from '../compile/accounts'
+import { accountOf, inputTypesOfStep } from '../compile/accounts'
 import { type Catalogue, findBrick } from '../compile/catalogue'
 import { hasSameIds } from './compare-ids'
 import { compareInputs, dependsOnChangedStep, hasSameSettings } from './compare-inputs'
@@ -45,7 +45,10 @@ export function listDiscardedState(
 
   function compareKeys(old: BundleStep, now: BundleStep): StateLoss | undefined {
     const [was, is] = [old, now].map((step) => brickOf(step)?.state?.storedKeys?.(step.config))
-    if (!was || !is) return undefined
+    if (!was || !is) {
+      const storesSpelling = brickOf(old)?.state?.storesSpelling?.(inputTypesOfStep(old, running.content))
+      return storesSpelling && isChanged(old) ? { cause: 'input' } : undefined
+    }
     if (was.format !== is.format) return { cause: 'keys' }
     if (!isSameInput(old, now, was.input) || isChanged(old)) return { cause: 'input' }
     return is.capacity < was.capacity ? { cause: 'capacity' } : undefined
@@ -67,7 +70,7 @@ export function listDiscardedState(
   function lossOf(old: BundleStep, now: BundleStep | undefined): StateLoss | undefined {
     if (isChangeover) return { cause: 'changeover' }
     if (now && now.brick !== old.brick) return { cause: 'replaced', by: now }
-    if (now) return codeOf(old) === codeOf(now) ? compareKeys(old, now) : { cause: 'code' }
+    if (now) return compareKeys(old, now) ?? (codeOf(old) === codeOf(now) ? undefined : { cause: 'code' })
     const renamed = findRenamed(old)
     return renamed ? { cause: 'renamed', newId: renamed.id } : { cause: 'removed' }
   }
