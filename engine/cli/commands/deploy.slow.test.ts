@@ -16,6 +16,7 @@ import { bundleOf, feedGraph, type Installation, termsOf, untilEnded } from '../
 import { secondGeneration, testOperators } from '../../runtime/testing/second-generation.fixture'
 import { seededKey } from '../../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../../sdk/client'
+import { earlierBundle, earlierGraph, todaysBundle } from '../../workflow/bundle/earlier-bundles.fixture'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
 import { payoutGraph } from '../../workflow/upgrade/payout.fixture'
 import { type Interceptor, serveApi } from '../deploying/api.fixture'
@@ -450,4 +451,35 @@ test('the built command loads a TypeScript module with its imports, and a key fr
   const running = promisify(execFile)(process.execPath, [...args, '--confidence', '5'])
   running.child.stdin?.end(`${seededKey('owner').slice(2)}\n`)
   expect(JSON.parse((await running).stdout)).toMatchObject({ ok: true, action: 'deploy', name: graph.name })
+})
+
+test('upgrade-bricks keeps every signed term, and needs --discard-state if ids may be spelled differently', async () => {
+  const [earlier, today, stored] = [earlierBundle('id in a call'), todaysBundle('id in a call'), earlierGraph('id in a call')]
+  const targetsAt = (byte: string) => ({ write: [{ chain: 'eip155:31337', contract: `0x${byte.repeat(20)}` }] })
+  const drawing = { ...stored, name: graph.name, meta: { ...stored.meta, targets: targetsAt('11') } }
+  const chains = { 'eip155:31337': { controller: `0x${'33'.repeat(20)}` } }
+  const terms = { ...termsOf(today, 5), targets: targetsAt('22'), stakePha: 77, validityMs: 180_000, chains }
+  const { instance, founders } = await client.quote({
+    body: { graph: { ...graph }, targets: termsOf(bundleOf(graph), 5).targets, committee: terms.committee, chains, owner: signer.owner },
+  })
+  const text = { version: 3, name: graph.name, address: signer.address }
+  const act = { action: 'deploy', text, instance, founders, owner: signer.owner, nonce: 0, expiryMs: Date.now() + 600_000, terms }
+  const { deployment: id } = await installation.engine.deploy({
+    signed: signer.sign(act),
+    bundleText: today.text,
+    name: graph.name,
+    drawing,
+  })
+  // Today’s engine refuses to deploy a held bundle, so it is stored as its release did.
+  await database().bundle.create({ data: { cid: earlier.id, text: earlier.text, createdMs: 0 } })
+  const signedAct = signer.sign({ ...act, terms: { ...terms, bundleId: earlier.id } })
+  await database().deploymentVersion.updateMany({ where: { deploymentId: id }, data: { bundleCid: earlier.id, signedAct } })
+  const upgrade = (...args: string[]) => phat('deployments', 'upgrade-bricks', id, '--key-file', keyFile, ...args)
+  const signedTerms = async () => (await installation.engine.getDeployment(id)).versions.map((version) => version.signedAct.act.terms)
+
+  expect(await upgrade()).toMatchObject({ code: 3, text: expect.stringMatching(/“dedupe”.*may be repeated.*--discard-state/s) })
+  expect(await signedTerms()).toEqual([signedAct.act.terms])
+  const upgraded = await upgrade('--discard-state')
+  expect(upgraded.code, upgraded.text).toBe(0)
+  expect(await signedTerms()).toEqual([terms, signedAct.act.terms])
 })

@@ -131,7 +131,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: the depl
     const { values, positionals } = parseDeployArgs(args)
     const file = onlyFile(positionals, 'workflow file')
     if (file === values['key-file']) throw new UsageError('The workflow and the key must be in different files.')
-    return deploy(values, () => loadFilled(file, values.set ?? []), file === '-')
+    return deploy(values, () => loadFilled(file, values.set ?? []), { usesStdin: file === '-' })
   },
 }
 
@@ -144,17 +144,18 @@ export function upgradeBricks(args: string[]): Promise<number> {
   if (given === undefined || more.length > 0) throw new UsageError('Specify the deployment’s id.')
   if (values.set || values.deployment !== undefined) throw new UsageError('--set and --deployment do not apply to upgrade-bricks.')
   const id = readId(given, 'deployment')
-  return deploy({ ...values, deployment: id }, async (client) => {
+  async function loadUpgraded(client: Client): Promise<ParsedGraph> {
     const { graph, name } = await client.getDeployment({ params: { id } })
     const parsed = parseGraph(graph)
     return parsed.ok ? { ok: true, graph: upgradeGraph({ ...parsed.graph, name }, await loadWholeCatalogue()) } : parsed
-  })
+  }
+  return deploy({ ...values, deployment: id }, loadUpgraded, { keepsTerms: true })
 }
 
 async function deploy(
   values: ReturnType<typeof parseDeployArgs>['values'],
   load: (client: Client) => Promise<ParsedGraph>,
-  usesStdin = false,
+  { usesStdin = false, keepsTerms = false },
 ): Promise<number> {
   const { json, 'dry-run': isDryRun } = values
   const choices = { ...readTermsOverrides(values), ...(await readEnclaveChoices(values)) }
@@ -189,6 +190,7 @@ async function deploy(
       bundle,
       account,
       choices,
+      keepsTerms,
       renames,
       mayDiscardState: policy.mayDiscardState,
       deploymentId,

@@ -60,6 +60,18 @@ test('calls from a Safe get their target from the workflow', () => {
   expect(() => termsFor(['--target', `pay=${LOCAL}/${ADDRESS}`], { graph, bundle })).toThrow('follows from the workflow’s settings')
 })
 
+test('an upgrade of bricks keeps the signed targets and gas multiplier, unless the command line sets them', () => {
+  const { graph, bundle, settlements } = load('upkeep.json')
+  const [{ node: call }] = settlements
+  const signed = termsFor(['--target', `${call}=${LOCAL}/0x${'33'.repeat(20)}`, '--gas-multiplier', `${LOCAL}=1`], { graph, bundle })
+  const inFile = { ...graph, meta: { ...graph.meta, targets: { [call]: [{ chain: LOCAL, contract: ADDRESS }] } } }
+  const input = { graph: inFile, bundle, running: { ...signed, bundleId: 'earlier' }, keepsTerms: true }
+  expect(termsFor([], input)).toEqual(signed)
+  expect(termsFor(['--target', `${call}=${LOCAL}/${ADDRESS}`], input).targets).toEqual(inFile.meta.targets)
+  expect(termsFor([], { ...input, keepsTerms: false }).targets).toEqual(inFile.meta.targets)
+  expect(() => termsFor([], { ...input, running: { ...signed, targets: {} } })).toThrow('has no contract')
+})
+
 test('an upgrade keeps the terms that are left out, except stateFrom', () => {
   const terms = termsFor([
     '--operator',

@@ -31,6 +31,8 @@ export interface TermsInput {
   choices: TermsOverrides
   /** The verified terms of the deployment that is upgraded. */
   running: DeploymentTerms | undefined
+  /** Whether the running terms take precedence over the graph’s targets and the chains’ gas multipliers. */
+  keepsTerms?: boolean | undefined
   /** The installation’s EVM chains. They decide only the generation and the gas multiplier, never a target. */
   chains: ReadonlyArray<
     Pick<ReplyOf<'listChains'>['chains'][number], 'id' | 'state' | 'secondAnchor' | 'deliveryMultiplier' | 'forkGas' | 'answerGas'>
@@ -93,7 +95,7 @@ export function buildTerms(input: TermsInput): DeploymentTerms {
   }
 }
 
-function targetsOf(settlement: Settlement, { graph, bundle, choices, running, chains }: TermsInput): TermsTarget[] {
+function targetsOf(settlement: Settlement, { graph, bundle, choices, running, keepsTerms, chains }: TermsInput): TermsTarget[] {
   const { node, feed, call, answer, account } = settlement
   const chosen = choices.targets.get(node) ?? (feed && choices.targets.get(outermostId(expandGraph(graph), node)))
   const fixed = answer
@@ -111,7 +113,8 @@ function targetsOf(settlement: Settlement, { graph, bundle, choices, running, ch
     (target) => current.find((one) => targetKey(one) === targetKey(target)) ?? target,
   )
   const local = chains.some(({ id }) => id === LOCAL_CHAIN) ? [{ chain: LOCAL_CHAIN, contract: 'feed' }] : []
-  const targets: TermsTarget[] = chosen ?? [inFile, current].find((list) => list.length > 0) ?? local
+  const candidates = keepsTerms ? [current] : [inFile, current, local]
+  const targets: TermsTarget[] = chosen ?? candidates.find((list) => list.length > 0) ?? []
   const fits = ({ chain, contract }: TermsTarget) =>
     contract === 'feed' ? feed : contract.startsWith('0x') && traitsOf(chain).hasContracts
   if (targets.length === 0 || !targets.every(fits))
@@ -172,7 +175,7 @@ function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { 
 function chainTermsOf(
   chain: string,
   targets: DeploymentTerms['targets'],
-  { bundle, owner, choices, running, chains, callGas }: TermsInput,
+  { bundle, owner, choices, running, keepsTerms, chains, callGas }: TermsInput,
 ): ChainTerms {
   const current = running?.chains?.[chain]
   const controller = choices.controllers.get(chain) ?? current?.controller
@@ -190,7 +193,8 @@ function chainTermsOf(
   const writes = { targets, group, callGas, signed: current?.deliveryMultiplier, skipsFork: isUnchanged }
   // Neither must an outage, during which a chain has no `forkGas`.
   const offered = chains.find(({ id, state }) => id === chain && !(isUnchanged && state === 'down'))
-  const deliveryMultiplier = choices.gasMultipliers.get(chain) ?? chooseDeliveryMultiplier(offered ?? { id: chain }, writes)
+  const kept = keepsTerms && current ? (current.deliveryMultiplier ?? 1) : undefined
+  const deliveryMultiplier = choices.gasMultipliers.get(chain) ?? kept ?? chooseDeliveryMultiplier(offered ?? { id: chain }, writes)
   return {
     controller: controller ?? zeroAddress,
     ...((choices.keepsAll.get(chain) ?? current?.keepsAll) && { keepsAll: true }),

@@ -34,6 +34,8 @@ export interface DeployRequest {
   bundle: Bundle
   account: { owner: OwnerKey; address: string }
   choices: TermsOverrides
+  /** Whether only `choices` may change the running terms, as when a deployment’s bricks are upgraded. */
+  keepsTerms?: boolean | undefined
   /** The bricks that `graph` has under their former ids. */
   renames: readonly BrickRename[]
   /** Whether the renames of earlier deployments are left out. */
@@ -87,7 +89,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   if (running) for (const rename of renames) checkCarriedState(running.bundle.content.plan.steps, bundle.content.plan.steps, rename)
   const callGas = await loadCallGas({ bundle, chains })
   const built = await withSeals(
-    buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains, callGas }),
+    buildTerms({ graph, bundle, owner, choices, running: running?.terms, keepsTerms: request.keepsTerms, chains, callGas }),
     running?.terms,
     request,
   )
