@@ -125,7 +125,8 @@ async function saveDeployment(
     const { n, bundleId, revision, drawing } = version
     const signedAct = recalled?.signedAct ?? signed
     await tx.deploymentVersion.create({ data: { deploymentId: id, n, bundleCid: bundleId, signedAct, revision, createdMs: atMs } })
-    if (drawing) await tx.drawing.create({ data: { deploymentId: id, n, text: JSON.stringify(drawing) } })
+    const text = drawing ? JSON.stringify(drawing) : await findDrawing(tx, id, bundleId)
+    if (text !== undefined) await tx.drawing.create({ data: { deploymentId: id, n, text } })
   }
   for (const { hash, ciphertexts } of seals)
     await tx.seal.upsert({
@@ -146,4 +147,9 @@ async function saveDeployment(
 async function saveAccount(tx: Transaction, key: AccountKey, { collection, ...pure }: DeploymentAccount) {
   const data = { status: 'opening', address: pure.address, origin: pure, collection, version: 0, problem: null }
   await tx.substrateAccount.upsert({ where: { chain_deploymentId: key }, update: data, create: { ...key, ...data } })
+}
+
+/** A version that comes without a graph keeps the newest one of its bundle, because only that shows a value which the bundle lacks. */
+async function findDrawing(tx: Transaction, deploymentId: string, bundleCid: string): Promise<string | undefined> {
+  return (await tx.drawing.findFirst({ where: { deploymentId, version: { bundleCid } }, orderBy: { n: 'desc' } }))?.text
 }

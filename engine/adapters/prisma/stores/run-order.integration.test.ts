@@ -410,6 +410,20 @@ test('the releases of held values outlast a pause, and end with their version', 
   expect(await releasesAfter('upgrade', 3, versionOf(2))).toBeNull()
 })
 
+test('a version without a graph, as a transfer stores it, keeps the newest graph of the same bundle', async () => {
+  const [id, owner] = [word('f1'), word('f2')]
+  const versions = [['a', { name: 'First' }], ['a', { name: 'Second' }], ['b'], ['a']]
+  const stored = []
+  for (const [index, [bundleId, drawing]] of versions.entries()) {
+    const n = index + 1
+    const signed = { act: { instance: 'test', action: n === 1 ? 'deploy' : 'upgrade', owner, nonce: n }, signature: '0x' }
+    const deployment = { id, status: 'running', stakePha: 1, nextMs: null, version: { n, bundleId, bundleText: '', drawing } }
+    await store.applyAct({ signed, message: '', atMs: 50, balancePha: 0, deployment })
+    stored.push(await store.drawingText(id, n))
+  }
+  expect(stored).toEqual(['{"name":"First"}', '{"name":"Second"}', undefined, '{"name":"Second"}'])
+})
+
 test('the activity has the controllers, the checked problems, the oldest failing effect and the items that are work', async () => {
   const { id, runs } = await addDeployment(client, { count: 3 })
   await insert('owner', { key: id, balance_pha: 0, created_ms: 0 })
