@@ -217,7 +217,7 @@ describe('an outcome that today’s bricks compute differently', () => {
     const input = inputOf(names, today, more)
     const computed = await evaluateTail(input)
     const sent = isSent ? signed.reports.map(({ node: _node, targetIndex: _index, feeds: _feeds, digest: _digest, ...row }) => row) : []
-    const recovered = recoverSignedOutcome(input, computed, { attestations: digestsOf(signed), sent, isSettled: isSent })
+    const recovered = recoverSignedOutcome(input, computed, { attestations: digestsOf(signed), sent, isSettled: isSent, hasAllSlots: true })
     return { signed, computed, outcome: withSignedOutcome(computed, recovered) }
   }
 
@@ -247,6 +247,17 @@ describe('an outcome that today’s bricks compute differently', () => {
     expect(outcome.reports).toMatchObject(
       signed.reports.map(({ slot, node, digest }) => ({ slot, node, digest, payload: '0x', isLost: true })),
     )
+  })
+
+  test.each([
+    ['has no report that its members did not sign', true, ['feed']],
+    ['keeps the reports whose signatures a member may have withheld', false, ['feed', 'call']],
+  ])('of a run that has not settled %s', async (_, hasAllSlots, nodes) => {
+    const input = inputOf(['feed', 'call'], '7')
+    const computed = await evaluateTail(input)
+    const attestations = digestsOf(computed).filter(({ node }) => node !== 'call')
+    const { reports } = recoverSignedOutcome(input, computed, { attestations, sent: [], isSettled: false, hasAllSlots })
+    expect(reports.map(({ node }) => node).sort()).toEqual(nodes.sort())
   })
 
   test('keeps no state that was not signed', async () => {

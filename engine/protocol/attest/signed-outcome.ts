@@ -13,6 +13,15 @@ type RunInput = Pick<TailInput, 'bundle' | 'targets' | 'deployment' | 'run' | 'a
 type SentReport = Pick<SlotReport, 'slot' | 'chain' | 'anchor' | 'receiver' | 'payload' | 'report'>
 type SignedDigest = Pick<Attestation, 'slot' | 'digest'>
 
+/** What the database has of a run without a stored outcome. */
+interface StoredRun {
+  attestations: readonly SignedDigest[]
+  sent: readonly SentReport[]
+  isSettled: boolean
+  /** Whether a member’s whole answer is among the attestations. Those that were read from a chain cover only the delivered reports. */
+  hasAllSlots: boolean
+}
+
 const CHANGED = 'An earlier release made this run, and today’s bricks compute another result for it. What its members signed is kept.'
 
 /** Returns a computed outcome with the signed part in place of its own, if they differ. Its traces stay, and are only shown. */
@@ -30,7 +39,7 @@ export function withSignedOutcome(computed: TailResult, signed: SignedOutcome): 
 export function recoverSignedOutcome(
   input: RunInput,
   computed: SignedOutcome,
-  { attestations, sent, isSettled }: { attestations: readonly SignedDigest[]; sent: readonly SentReport[]; isSettled: boolean },
+  { attestations, sent, isSettled, hasAllSlots }: StoredRun,
 ): SignedOutcome {
   const digests = new Map(attestations.map(({ slot, digest }) => [slot, digest]))
   const outcomeDigest = digests.get(OUTCOME_SLOT) ?? computed.outcomeDigest
@@ -43,8 +52,7 @@ export function recoverSignedOutcome(
       return known ?? lostReport(input, slot, digest)
     })
   const isSameOutcome = outcomeDigest === computed.outcomeDigest
-  // A run without a quorum has the signatures of only some of its reports.
-  const lacksNoSignature = !isSettled || reports.length === computed.reports.length
+  const lacksNoSignature = !hasAllSlots || reports.length === computed.reports.length
   if (isSameOutcome && lacksNoSignature && reports.every((one) => computed.reports.includes(one))) return computed
   const { stateVersion, stateHash } = computed
   const kind = reports.length > 0 || isSettled ? 'settle' : 'skip'

@@ -55,8 +55,10 @@ export async function loadOutcome(
   const [input, stored] = await Promise.all([tailInputOf(deps, loaded, agreement), store.signedOutcome(id)])
   const computed = await evaluateTail(input)
   if (stored) return withSignedOutcome(computed, stored)
-  const [attestations, sent] = await Promise.all([store.attestations(id), store.settlements(id)])
-  return withSignedOutcome(computed, recoverSignedOutcome(input, computed, { attestations, sent, isSettled: status === 'settled' }))
+  const [attestations, sent, events] = await Promise.all([store.attestations(id), store.settlements(id), store.events(id, 0)])
+  const isSettled = status === 'settled'
+  const hasAllSlots = isSettled || events.some(({ type }) => type === 'attestation.received')
+  return withSignedOutcome(computed, recoverSignedOutcome(input, computed, { attestations, sent, isSettled, hasAllSlots }))
 }
 
 /** Loads the inputs of a run’s tail for an agreement, which need not be stored yet. */
