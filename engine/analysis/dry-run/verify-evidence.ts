@@ -11,6 +11,7 @@ import { findUnknownPart, UnknownPart } from '../../workflow/bundle/unknown-part
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkAttestations } from './verify/attestations'
 import { checkCommittee } from './verify/committee'
+import { INVARIANT_STEPS } from './verify/invariants'
 import { explainNotReplayed, isRefutation, NOT_REPLAYED_TITLE, type NotReplayed } from './verify/not-replayed'
 import { checkQuotes, involvesQuotes, type LoadQuoteVerifier, quoteLimits } from './verify/quotes'
 import { Difference, type Replay, throwDifference } from './verify/replay'
@@ -85,7 +86,8 @@ export const unreadableEvidence = (detail: string): Verification => ({
 /** A whole catalogue, or a function that loads only a bundle’s bricks. */
 export type BricksOf = Catalogue | ((bundle: Bundle) => Promise<Catalogue>)
 
-type Step = [EvidenceCheck['id'], (replay: Replay) => Promise<string> | string]
+/** A check returns what it has found, or throws. */
+type Step = [EvidenceCheck['id'], (replay: Replay) => unknown]
 
 /** Feed addresses are derived from the contracts’ bytecode, which is large, so this check loads on demand. */
 const TARGETS_STEP: Step = ['targets', async (replay) => (await import('./verify/targets')).checkTargets(replay)]
@@ -113,9 +115,9 @@ export async function replayEvidence(
   const checks: EvidenceCheck[] = []
   let lastError: unknown
   const failed = (): Verification => ({ ok: false, checks, ...(lastError instanceof UnknownPart && { needsUpgrade: true }) })
-  async function check(id: EvidenceCheck['id'], work: () => Promise<string> | string): Promise<boolean> {
+  async function check(id: EvidenceCheck['id'], work: () => unknown): Promise<boolean> {
     try {
-      checks.push({ id, title: titles[id], ok: true, detail: await work() })
+      checks.push({ id, title: titles[id], ok: true, detail: String(await work()) })
       return true
     } catch (error) {
       lastError = error
@@ -162,7 +164,14 @@ export async function replayEvidence(
   const signatureCount = checks.length
   const isReplayed = await checkAll(REPLAY_STEPS, replay)
   if (!isReplayed && isRefutation(evidence, lastError)) return failed()
-  if (!isReplayed) checks.length = signatureCount
+  if (!isReplayed) {
+    checks.length = signatureCount
+    for (const [id, assert] of INVARIANT_STEPS) {
+      if (!(await checkAll([[id, assert]], replay))) return failed()
+      // An invariant proves less than its check’s title says, so it is listed only if it fails.
+      checks.pop()
+    }
+  }
   const hasUnsignedPart = evidence.unsigned !== undefined || replay.bundle.content.plan.steps.some(({ after }) => after !== undefined)
   const unsignedSteps: Step[] = isReplayed && hasUnsignedPart ? [['unsigned', checkUnsigned]] : []
   if (!(await checkAll([...unsignedSteps, ['file', () => checkFile(input)]], replay))) return failed()

@@ -19,11 +19,14 @@ export const NOT_REPLAYED_TITLE = 'Signed, not replayed'
 
 const agreedReleasesIn = (evidence: Evidence): string[] => agreedObservationsIn(evidence).map(releaseOf)
 
-/** Whether a difference refutes the evidence. If more than f members name this release, an honest one has run the verifier’s own bricks. */
+/**
+ * Whether a difference refutes the evidence. If more than f members name this release, an honest one has run the verifier’s own bricks.
+ * A file without observations names no release, and has nothing signed that could excuse a difference.
+ */
 export function isRefutation(evidence: Evidence, difference: unknown): boolean {
   const releases = agreedReleasesIn(evidence)
   const ownCount = releases.filter((release) => release === OWN_RELEASE).length
-  const isOwnRun = ownCount > quorumOf(evidence.committee.members.length).f || (ownCount > 0 && ownCount === releases.length)
+  const isOwnRun = ownCount > quorumOf(evidence.committee.members.length).f || ownCount === releases.length
   return isOwnRun && !(difference instanceof OtherReleaseDifference)
 }
 
@@ -40,7 +43,7 @@ export function explainNotReplayed({ evidence, bundle, catalogue, differing }: R
   const bricks = steps.filter(({ id }) => ids.includes(id)).map((step) => labelOf(step, catalogue))
   const releases = [...new Set(agreedReleasesIn(evidence))].filter((release) => release !== OWN_RELEASE)
   const advice = releases.length > 0 ? `To replay the run, use release ${releases.join(' or ')}.` : 'No observation names its release.'
-  const message = `The signatures are valid, but release ${OWN_RELEASE} computes another result, at or before ${bricks.join(', ')}. That neither confirms nor refutes the run. ${advice}`
+  const message = `The signatures are valid, but release ${OWN_RELEASE} computes another result, at or before ${bricks.join(', ')}. That neither confirms nor refutes the run, and the file may not list every report. ${advice}`
   return { bricks, releases, message }
 }
 

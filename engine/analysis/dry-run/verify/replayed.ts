@@ -1,7 +1,8 @@
 import { canonicalJson, type HttpRequest, truncate } from '../../../../bricks/kit'
-import { agreeOn } from '../../../protocol/agree/agree-on'
+import { type AgreeResult, agreeOn } from '../../../protocol/agree/agree-on'
+import type { Agreement } from '../../../protocol/agree/agreement'
 import { OUTCOME_SLOT } from '../../../protocol/attest/attestation'
-import { evaluateTail } from '../../../protocol/attest/evaluate-tail'
+import { evaluateTail, type TailResult } from '../../../protocol/attest/evaluate-tail'
 import { quorumOf } from '../../../protocol/committee/committee'
 import { termsNonceOf } from '../../../protocol/deploy/terms'
 import type { StepTrace } from '../../../protocol/evaluate/trace'
@@ -15,18 +16,23 @@ import { isAlreadyPaid } from './attestations'
 import { assertEqual, basisOf, KIND_OF_END, OtherReleaseDifference, type Replay, throwDifference } from './replay'
 import { keepWarnings } from './step-warnings'
 
-/** Checks that the observations produce the recorded agreement. */
-export function checkAgreement(replay: Replay): string {
-  const { evidence, bundle, catalogue } = replay
+/** Runs today’s agree bricks on the signed observations. */
+export function replayAgreement({ evidence, bundle, catalogue }: Replay): AgreeResult {
   const policy = quorumOf(evidence.committee.members.length)
-  const claimed = evidence.agreement
   const set = agreedObservationsIn(evidence).map(({ observation }) => observation)
-  const { end } = evidence.run
   const { act } = evidence.deployment.signedAct
   // The observations of a recorded agreement may span an outage, so the run’s time window is applied. Without a recorded agreement it is
   // not, because evidence cannot show whose clock was wrong.
-  const window = claimed && 'terms' in act ? { window: { dueMs: evidence.run.dueMs, validityMs: act.terms.validityMs } } : {}
-  const result = agreeOn({ bundle, catalogue, run: evidence.run.id, observations: set, policy, basis: basisOf(evidence), ...window })
+  const window = evidence.agreement && 'terms' in act ? { window: { dueMs: evidence.run.dueMs, validityMs: act.terms.validityMs } } : {}
+  return agreeOn({ bundle, catalogue, run: evidence.run.id, observations: set, policy, basis: basisOf(evidence), ...window })
+}
+
+/** Checks that the observations produce the recorded agreement. */
+export function checkAgreement(replay: Replay): string {
+  const { evidence } = replay
+  const claimed = evidence.agreement
+  const { end } = evidence.run
+  const result = replayAgreement(replay)
   if (result.ok && end === 'refused') throwDifference('The file states that the run is refused, but its observations agree.')
   if (!claimed) return result.ok ? 'no agreement was recorded' : result.shortfall.message
   if (!result.ok && result.shortfall.node) replay.differing.add(result.shortfall.node)
@@ -129,14 +135,13 @@ const describeMiss = ({ method, url, body }: HttpRequest): string =>
 
 const NOT_VERIFIED = 'The run cannot be verified, and this does not show that any member is at fault.'
 
-/** Checks that the agreement produces exactly the recorded reports, and the outcome that was signed. */
-export async function checkReports(replay: Replay): Promise<string> {
-  const { evidence, bundle, catalogue, agreement } = replay
-  if (!agreement) return 'none, as nothing was agreed'
+/** Evaluates the steps after an agreement with today’s bricks. */
+export function replayTail(replay: Replay, agreement: Agreement): Promise<TailResult> {
+  const { evidence, bundle, catalogue } = replay
   const { act } = evidence.deployment.signedAct
   if (!('terms' in act)) return throwDifference('The deployment’s signed action sets no terms.')
   const [first] = evidence.reports
-  const input = {
+  return evaluateTail({
     bundle,
     catalogue,
     deployment: evidence.deployment.id,
@@ -150,8 +155,14 @@ export async function checkReports(replay: Replay): Promise<string> {
     releases: evidence.run.releases,
     // A queued run’s reports may be dated earlier than its agreement, which its signatures cover.
     notAfterMs: replay.isQueued && first ? Number(first.report.observedAt) : undefined,
-  }
-  const tail = await evaluateTail(input)
+  })
+}
+
+/** Checks that the agreement produces exactly the recorded reports, and the outcome that was signed. */
+export async function checkReports(replay: Replay): Promise<string> {
+  const { evidence, agreement } = replay
+  if (!agreement) return 'none, as nothing was agreed'
+  const tail = await replayTail(replay, agreement)
   const changed = evidence.reports.filter(({ digest }) => !tail.reports.some((one) => one.digest === digest))
   const faulted = faultedSteps(tail.traces)
   for (const id of faulted.length > 0 ? faulted : changed.map(({ node }) => node)) replay.differing.add(id)
