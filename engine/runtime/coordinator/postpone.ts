@@ -16,8 +16,11 @@ const RETRY_MS = 5_000
 const WAITS: Record<string, { awaited: string; extraMs: number }> = {
   state_reserved: { awaited: 'an earlier run’s call is delivered or has expired', extraMs: 3_600_000 },
   state_unavailable: { awaited: 'its operators have confirmed the state', extraMs: 0 },
+  state_unsaved: { awaited: 'the owner has dismissed an earlier run’s open item', extraMs: 0 },
   account_opening: { awaited: 'its account is open', extraMs: 600_000 },
 }
+/** The faults of a run that has to wait for its starting state. */
+export const STATE_WAITS: readonly string[] = ['state_reserved', 'state_unavailable', 'state_unsaved']
 const UNSIGNED_REMEDY =
   'Ask those operators to check “phat node status”. A replaced operator’s node must keep running until the handover is done.'
 
@@ -79,7 +82,7 @@ export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault:
     return recheckDeployment(deps, loaded)
   if (code === 'run_overtaken') return endRun(deps, run, 'skipped', { reason: message, code, remedy })
   const { awaited, extraMs } = WAITS[code] ?? { awaited: 'its operators are registered on chain', extraMs: 0 }
-  const isOutdated = (code === 'state_reserved' || code === 'state_unavailable') && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
+  const isOutdated = STATE_WAITS.includes(code) && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
   const isInTime = (isQueued || !isOutdated) && nowMs <= waitLimitMs(run, terms.validityMs + extraMs)
   const mayWait = retry && isInTime
   if (code === 'set_unvouched' && !(mayWait && (isQueued || fault instanceof TransientShortfall)))

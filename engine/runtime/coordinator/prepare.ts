@@ -18,7 +18,7 @@ import { checkNodes } from '../runs/node-presence'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
 import { findPendingWrites } from './pending-writes'
-import { endOrPostpone } from './postpone'
+import { endOrPostpone, STATE_WAITS } from './postpone'
 import { planQueuedStart } from './queued-start'
 import { startingState } from './starting-state'
 
@@ -52,8 +52,7 @@ export async function prepare(deps: RuntimeDeps, due: LoadedRun): Promise<Prepar
     // An outage of the database says nothing about the run, so the run queue retries it.
     if (!(error instanceof Fault) || error.code === 'database_down') throw error
     // The run queue retries a drawn committee’s run after other transient faults.
-    if (error.retry && !operatorsOf(due.terms) && !['account_opening', 'state_reserved', 'state_unavailable'].includes(error.code))
-      throw error
+    if (error.retry && !operatorsOf(due.terms) && !['account_opening', ...STATE_WAITS].includes(error.code)) throw error
     await endOrPostpone(deps, due, error)
     return null
   }

@@ -16,13 +16,14 @@ import { hasWrite, policyOfRun, policyOfVersion } from '../runs/policy'
 import { failureOf, loadSlotResults } from '../runs/results/slot-results'
 import { loadStateUse, locateState, type StateLocation, statesOf, writerOf } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
+import { checkUnsavedState } from '../runs/unsaved-state'
 import { completeStateProof, hasQuorum } from './adopt-delivery'
 import { ATTESTED_STATUSES } from './effects/effect'
 import { checkNewGuard } from './new-guard'
 
 /**
  * Chooses the state that a deployment’s next run starts from: the newest one, or the empty one after a reset.
- * @throws {Fault} `state_reserved`, `state_unavailable`.
+ * @throws {Fault} `state_reserved`, `state_unavailable`, `state_unsaved`.
  */
 export async function startingState(deps: RuntimeDeps, loaded: LoadedRun): Promise<StateLocation> {
   const { store, catalogue } = deps
@@ -33,7 +34,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun): Promi
   await checkNewGuard(deps, loaded)
   let newest = await store.state(deployment.id)
   // Members also remember the reports of an earlier version, whatever this one does.
-  const mayHaveDelivered = version.n > 1 || policy.writes.some(({ commitsState }) => commitsState)
+  const mayHaveDelivered = version.n > 1 || policy.writes.some(({ commitsState, isAtMostOnce }) => commitsState || isAtMostOnce)
   if (mayHaveDelivered) {
     await reconcileUndeliveredRun(deps, loaded, newest, policy.awaitsRecordedCalls)
     // A run that was retried may also have ended meanwhile.
@@ -51,7 +52,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedRun): Promi
  * Deals with the last run whose signed reports were not all delivered. A signed call counts as possibly executed until a final block shows
  * that it was delivered or has expired, and no run may choose its state before that. If someone else has delivered a report, that run’s
  * state is stored. With `awaitsRecordedCalls`, a run also waits for the call of the run whose state it starts from.
- * @throws {Fault} `state_reserved`, `state_unavailable`.
+ * @throws {Fault} `state_reserved`, `state_unavailable`, `state_unsaved`.
  */
 async function reconcileUndeliveredRun(
   deps: RuntimeDeps,
@@ -69,11 +70,12 @@ async function reconcileUndeliveredRun(
   // A state from the nodes has superseded this run’s, and its writer may have no row that would end the search.
   const isEarlier = run.prepared.stateVersion + (run.prepared.stateOffset ?? 0) < newest.version
   if (isEarlier && id !== newestWriter && (await deps.store.recoveredState(run.deploymentId, newest.version))) return
-  const policy = policyOfRun(deps.catalogue, earlier)
-  if (!policy.writes.some(({ commitsState }) => commitsState)) return
   // The outcome of a run with a brick that has since been removed is unknown, which must not stop the version that replaced it.
   if (earlier.bundle.content.plan.steps.some(({ brick, version }) => !findBrick(deps.catalogue, brick, version))) return
   const outcome = await outcomeOf(deps, earlier)
+  await checkUnsavedState(deps, earlier, outcome)
+  const policy = policyOfRun(deps.catalogue, earlier)
+  if (!policy.writes.some(({ commitsState }) => commitsState)) return
   const stateUse = await loadStateUse(deps, earlier, outcome)
   const isReserved = stateUse === 'reserved'
   const hasUnstoredState = id !== newestWriter

@@ -19,6 +19,7 @@ import type { VerifiedTask } from './verify-task'
 
 const ROLLBACK_REMEDY =
   'If the installation was restored from a backup, its owner must deploy a new version that lets the state go back (stateFrom). Otherwise the coordinator is faulty or dishonest.'
+const IGNORED_RUN_REMEDY = `If that run has the code state_unsaved, follow its open item first, or its work may be repeated. ${ROLLBACK_REMEDY}`
 
 /** A state, with its place in the order of all states of its deployment. */
 type Position = Pick<StateLogEntry, 'termsNonce' | 'version' | 'stateHash'> & {
@@ -136,7 +137,7 @@ async function checkUndelivered(task: StateTask, last: StateLogEntry & { run: He
     if (!reader || (!isIgnored && (await reader.isDelivered(runRef, delivery)))) continue
     const afterExpiry = isCall ? await reader.wasDelivered(runRef, delivery) : undefined
     if (isIgnored && (afterExpiry ?? (await reader.isDelivered(runRef, delivery))))
-      throw refuse(`The state ignores run ${last.run}, whose report was delivered on ${delivery.chain}.`, ROLLBACK_REMEDY)
+      throw refuse(`The state ignores run ${last.run}, whose report was delivered on ${delivery.chain}.`, IGNORED_RUN_REMEDY)
     if (isCall && afterExpiry === undefined) throw stateReservedFault(last.run, delivery)
   }
 }

@@ -2,10 +2,12 @@ import { afterAll, expect, test } from 'vitest'
 import { attest } from '../coordinator/attest'
 import { driveRun } from '../coordinator/drive'
 import { memberTask } from '../coordinator/member-task'
-import { LOGGING, openQueue, pay, rowGraph } from '../coordinator/queue.fixture'
+import { dedupe, deviation, LOGGING, openQueue, pay, rowGraph } from '../coordinator/queue.fixture'
 import { openQueueSuite } from '../coordinator/queue-suite.fixture'
+import { startingState } from '../coordinator/starting-state'
 import { drawnRun, observeRun } from '../member/drive.fixture'
 import { collectEvidence } from '../use-cases/evidence'
+import { withVersion } from './load'
 
 const { coordinator, query, openItems, openOrders } = await openQueueSuite()
 afterAll(() => coordinator.close())
@@ -61,4 +63,49 @@ test('an unsent report that was not stored, and is now computed differently, bec
   expect(await after.store.attestations(run)).toEqual(signed)
   const { reports, attestations } = await collectEvidence(after, run)
   expect([reports, attestations]).toEqual([[], signed.filter(({ slot }) => slot < 0).map(({ run: _, ...attestation }) => attestation)])
+})
+
+/** The installation after an upgrade, whose stateful bricks store another state than the members have signed. */
+function withOtherState() {
+  const corrected = (brick) => ({
+    ...brick,
+    execute(context) {
+      const remember = (state) => context.remember({ ...state, isCorrected: true })
+      return brick.execute(new Proxy(context, { get: (target, name) => (name === 'remember' ? remember : target[name]) }))
+    },
+  })
+  const { deps } = coordinator
+  return { ...deps, catalogue: new Map([...deps.catalogue].map(([key, brick]) => [key, brick.stateful ? corrected(brick) : brick])) }
+}
+
+test.each([
+  ['Dedupe', dedupe],
+  ['Deviation', deviation],
+])('a call behind %s whose signed state is lost opens an item, and no run starts until it is dismissed', async (_, brick) => {
+  const { deps } = coordinator
+  const graph = rowGraph(brick, pay)
+  const queue = await openOrders([], { graph })
+  const { run } = await queue.send(7)
+  await deps.store.advanceQueues(deps.clock.nowMs())
+  await observeRun(coordinator, run)
+  const agreed = await drawnRun(deps, run)
+  await attest(deps, agreed, await memberTask(deps, agreed), true)
+  await forgetOutcome(run)
+  // A scheduled run stores its state only once its call is delivered.
+  await query('delete from state where deployment_id = $1', [queue.id])
+
+  const after = withOtherState()
+  const upgradedQueue = await openQueue({ ...coordinator, deps: after }, graph, {}, queue.id)
+  expect(await upgradedQueue.finish()).toMatchObject([{ status: 'partly_settled', reason: expect.stringContaining('does not remember') }])
+  const items = await query('select cause, reason, remedy from current_open_item where deployment_id = $1', [queue.id])
+  expect(items).toEqual([
+    { cause: 'state_unsaved', reason: expect.stringContaining('does not remember'), remedy: expect.stringContaining('--state-from') },
+  ])
+
+  const { run: next } = await queue.send(7, { key: 'again' })
+  await upgradedQueue.step()
+  expect(await deps.store.run(next)).toMatchObject({ status: 'due', prepared: null, reason: expect.stringContaining('open item') })
+  expect(await queue.paid()).toEqual([[7]])
+  await query(`update open_item set closed_ms = 1, closed_as = 'dismissed' where deployment_id = $1`, [queue.id])
+  expect(await startingState(after, await withVersion(after, await deps.store.run(next)))).toEqual({ stateVersion: 0 })
 })

@@ -7,6 +7,7 @@ import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
 import type { PreparedRun } from './load'
 import { loadState } from './state'
+import { markUnsavedState } from './unsaved-state'
 
 const outcomes = createLruCachePerDeps<Promise<TailResult>>(1_000)
 const agreements = createLruCachePerDeps<Promise<Agreement>>(1_000)
@@ -58,7 +59,8 @@ export async function loadOutcome(
   const [attestations, sent, events] = await Promise.all([store.attestations(id), store.settlements(id), store.events(id, 0)])
   const isSettled = status === 'settled'
   const hasAllSlots = isSettled || events.some(({ type }) => type === 'attestation.received')
-  return withSignedOutcome(computed, recoverSignedOutcome(input, computed, { attestations, sent, isSettled, hasAllSlots }))
+  const signed = recoverSignedOutcome(input, computed, { attestations, sent, isSettled, hasAllSlots })
+  return markUnsavedState(deps, loaded, withSignedOutcome(computed, signed), computed)
 }
 
 /** Loads the inputs of a run’s tail for an agreement, which need not be stored yet. */

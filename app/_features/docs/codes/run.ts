@@ -123,6 +123,13 @@ export const runCodes: CodeGroup = {
         'The report was signed before an upgrade, and had not been sent. Today’s bricks compute another report, which the signatures do not cover. It is not signed again.',
       remedy: 'Once the report has expired, check that its receiver has not got it. Then do this work another way, and dismiss the item.',
     },
+    state_unsaved: {
+      title: 'The workflow does not remember a run',
+      cause:
+        'The run was signed before an upgrade, and has made its calls or writes. Today’s bricks compute another state for it than its members signed, so none was stored. Later runs wait, because they could repeat that work.',
+      remedy:
+        'Remove from the source what the run has processed, and dismiss its open item. If workers then refuse the state, sign a version with --state-from stored, or create a new deployment on the first generation of contracts.',
+    },
     budget_spent: {
       title: 'Daily gas budget exhausted',
       cause:
