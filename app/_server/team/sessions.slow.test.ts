@@ -55,9 +55,8 @@ describe('the access token', () => {
   })
 
   test('leaves no session or invitation in the lists when it is changed', async () => {
-    const [browser, ofEarlierRelease, ben] = [new Visitor(), new Visitor(), await member('Ben', 'viewer')]
-    await ofEarlierRelease.does('openSession', { body: { token: TOKEN } })
-    await database().pass.updateMany({ data: { tokenId: null }, where: { kind: 'session' } })
+    const [browser, otherBrowser, ben] = [new Visitor(), new Visitor(), await member('Ben', 'viewer')]
+    await otherBrowser.does('openSession', { body: { token: TOKEN } })
     await browser.does('openSession', { body: { token: TOKEN } })
     await root.does('invite', { body: { name: 'Too late', role: 'admin' } })
     const listed = async (admin: Visitor, kind: string) => (await admin.does('listPasses', { query: { kind, all: true } })).passes

@@ -13,10 +13,14 @@ const single: Nodes = { fetch: fetching('a.example/p'), select: selecting('$.pri
 const feed = graphOf({ ...single, feed: ['feed-write'] }, `${READ} agree.value>feed.value`)
 const ticker = { price: '3000.5', volume: 12, time: NOW_MS / 1000 }
 
-const oracle = (minSources: number, version?: number) => {
+const oracle = (settings: object) => {
   const custom = ['a', 'b', 'c'].map((name) => ({ name, url: `https://fx.example/${name}`, path: '$.rate' }))
   return graphOf(
-    { oracle: ['price-oracle', { pair: 'EUR/USD', sources: [], custom, minSources }, version], agree: ['median'], feed: ['feed-write'] },
+    {
+      oracle: ['price-oracle', { pair: 'EUR/USD', sources: [], custom, minSources: 2, ...settings }],
+      agree: ['median'],
+      feed: ['feed-write'],
+    },
     'trigger.run>oracle.run oracle.price>agree.value agree.value>feed.value',
   )
 }
@@ -74,18 +78,18 @@ describe('outcomes', () => {
   })
 
   it('counts a median that moves to an honest neighbour as the same result', async () => {
-    const result = await stress(oracle(3, 2), rates())
+    const result = await stress(oracle({}), rates())
     expect(result).toMatchObject({ verdict: 'safe', oneSource: true })
     expect(result.same).toBeGreaterThan(0)
   })
 
   it('accepts an honest neighbour that is far away, as gas prices are', async () => {
     const far = { 'fx.example/a': { rate: 9 }, 'fx.example/b': { rate: 11 }, 'fx.example/c': { rate: 13 } }
-    expect((await stress(oracle(3, 2), far)).verdict).toBe('safe')
+    expect((await stress(oracle({ maxSpread: '100' }), far)).verdict).toBe('safe')
   })
 
   it('finds two sources that are averaged while the third is down, and tells sources on one host apart', async () => {
-    const { reached } = await stress(oracle(2, 2), rates())
+    const { reached } = await stress(oracle({ maxSpread: '1000000' }), rates())
     expect(reached).toContainEqual(
       expect.objectContaining({ source: 'fx.example/c', corruption: '× 1000', down: 'fx.example/b', value: '543.3915' }),
     )

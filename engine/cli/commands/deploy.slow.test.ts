@@ -289,10 +289,7 @@ test('a paused deployment stays paused, and a closed one needs --recreate', asyn
   expect(await set('pause')).toMatchObject({ code: 0, status: 'paused', changed: true })
   expect(await set('pause')).toMatchObject({ code: 0, changed: false })
   expect(await deploy('--validity', '20')).toMatchObject({ action: 'upgrade', deployment: { status: 'paused' } })
-  expect((await phat('deployments', '--owner', signer.address)).text).toMatch(
-    new RegExp(`^ID.*\n${id}  paused +2 .*${graph.name}\nWarning: .* runs version 1 of HTTP fetch`),
-  )
-  expect((await phat('deployments', 'show', id)).text).toContain('runs version 1 of HTTP fetch')
+  expect((await phat('deployments', '--owner', signer.address)).text).toMatch(new RegExp(`^ID.*\n${id}  paused +2 .*${graph.name}$`))
   expect((await set('run')).fault.remedy).toContain(`phat deployments resume ${id}`)
   expect(await phat('deployments', 'resume', id, '--catch-up', '--key-file', keyFile, '--json')).toMatchObject({
     status: 'running',

@@ -21,6 +21,7 @@ import { defaultRosterSize } from '../../simulator/roster'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
+import { newestVersion } from '../../workflow/compile/newest-version.fixture'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import type { Graph } from '../../workflow/graph/graph'
 import { defaultTimeouts } from '../deps'
@@ -187,16 +188,22 @@ export function feedGraph(
   origin: string,
   trigger: Pick<Graph['nodes'][number], 'brick' | 'config'> = { brick: 'manual', config: {} },
 ): Graph {
-  const node = (id: string, brick: string, config: Graph['nodes'][number]['config']) => ({ id, brick, version: 1, config, position })
+  const node = (id: string, brick: string, config: Graph['nodes'][number]['config']) => ({
+    id,
+    brick,
+    version: newestVersion(brick),
+    config,
+    position,
+  })
   const wire = (from: string, fromPort: string, to: string, toPort: string) => ({
     from: { node: from, port: fromPort },
     to: { node: to, port: toPort },
   })
   return {
-    format: 'phat.graph/1',
+    format: 'phat.graph/4',
     name: 'A feed',
     nodes: [
-      node('start', trigger.brick, trigger.config),
+      { ...node('start', trigger.brick, trigger.config), version: 1 },
       node('fetch', 'http-fetch', { url: `${origin}/price` }),
       node('select', 'json-select', { path: '$.price', as: 'decimal' }),
       node('agree', 'median', {}),

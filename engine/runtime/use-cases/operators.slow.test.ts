@@ -13,13 +13,14 @@ import { openEngine } from '../../server'
 import type { Graph } from '../../workflow/graph/graph'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { counterGraph } from '../member/counter.fixture'
+import { OWN_RUNTIME } from '../own-runtime'
 import { bundleOf, deployGraph, pressRun, termsOf, untilEnded } from '../testing/installation.fixture'
 import { chainKeys } from '../testing/saved-chain.fixture'
 import { secondGeneration, type TestOperator, testOperators } from '../testing/second-generation.fixture'
 
 const versionsOf = (id: string) => [...bricks].filter((brick) => brick.id === id).map(({ version }) => version)
 const ready: NodeAbout = {
-  program: '1.0.0',
+  program: OWN_RUNTIME.program,
   bricks: Object.fromEntries(bricks.map(({ id }) => [id, [1, ...versionsOf(id)]])),
   chains: ['eip155:31337'],
   secrets: [],

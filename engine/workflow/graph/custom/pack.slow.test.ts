@@ -190,9 +190,9 @@ describe('a brick file', () => {
   const { graph: workflow, definition, node } = pack(templateForm('http-json-feed'), SOURCE)
   const file = brickFile(definition)
 
-  it('travels in a link that older releases recognise as newer', () => {
+  it('travels in a link', () => {
     const payload = encodeShare(file)
-    expect(payload).toMatch(/^v2\./)
+    expect(payload).toMatch(/^v4\./)
     expect(brickOfFile(unwrap(decodeShare(payload)).graph)).toEqual(definition)
   })
 
