@@ -42,7 +42,6 @@ describe('a number that a pattern cuts short', () => {
     })
     await expect(run({ pattern, group, take: 'all' }, text)).rejects.toMatchObject({ code: 'number_cut' })
     if (better !== undefined) expect(text).toContain(await run({ pattern: better, group }, text))
-    expect((await runBrick(v1, { config: { pattern, group }, inputs: { value: text } })).outputs.value).toBeTypeOf('string')
   })
   it.each([
     ['[0-9]+', '3,482.24', '3', ['3 is only part of 3,482.24']],

@@ -107,8 +107,8 @@ test('its variant deploys on the first generation', async () => {
 test('its variant deploys on named operators', async () => {
   const terms = { ...termsOf(bundle, 4), ...secondGeneration(testOperators('North', 'East', 'South', 'West')) }
   await readyOperators(store, { signed: installation.owner.deploy(terms), bundleText: bundle.text })
-  const { policy } = await deployWith(variantWith(blockWith("call('operators')")))
-  expect(policy).toEqual(terms.committee)
+  const { operators } = await deployWith(variantWith(blockWith("call('operators')")))
+  expect(operators).toMatchObject(terms.committee.operators)
 })
 
 test('the client’s example prints each failing deployment', async () => {

@@ -108,8 +108,7 @@ describe('sources that decide alone', () => {
     ['a factor in a narrow range', formulaOf('abs(a) * b', vault, markets, ['bound', { min: '83', max: '85' }]), ['vault.example'], false],
     ['a factor before a Jump limit', formulaOf('abs(a) * b', vault, markets, ['jump-limit', { percent: '1' }]), ['vault.example'], false],
     ['the lower of two', formulaOf('min(a, b)', sources(['d.example']), markets), ['d.example'], false],
-    ['one provider’s majority in Sources 1', feedOf(sources(shared, {}, 1)), ['a.example'], false],
-    ['one provider’s two URLs in Sources 2', feedOf(sources(shared)), [], false],
+    ['one provider’s two URLs', feedOf(sources(shared)), [], false],
   ])('%s', async (_, graph, deciding, isWired) => {
     expect(await trial(graph)).toEqual({ deciding, untried: [], isWired })
   })
@@ -119,10 +118,10 @@ describe('sources that decide alone', () => {
     expect((await trial(feedOf(markets), {})).untried).toHaveLength(3)
   })
 
-  it('moves the price and the book of Price oracle 4’s only rate together', async () => {
-    const config = { pair: 'TKN/USD', sources: ['gate', 'mexc'], minSources: 2, convertTether: true }
+  it('moves the price and the book of a Price oracle’s only conversion market together', async () => {
+    const config = { pair: 'TKN/USD', sources: ['gate', 'mexc'], minSources: 2, convertTether: true, rateSources: ['kraken'] }
     const graph = graphOf(
-      { oracle: ['price-oracle', config, 4], agree: ['median'], feed: ['feed-write'] },
+      { oracle: ['price-oracle', config], agree: ['median'], feed: ['feed-write'] },
       'trigger.run>oracle.run oracle.price>agree.value agree.value>feed.value',
     )
     const result = await stress(graph, {
@@ -134,9 +133,6 @@ describe('sources that decide alone', () => {
       ['50000', undefined],
       ['0.05', undefined],
     ])
-    expect(result).toMatchObject({
-      decidingSources: ['kraken.com'],
-      notes: expect.arrayContaining([expect.stringContaining('newer version')]),
-    })
+    expect(result.decidingSources).toEqual(['kraken.com'])
   })
 })

@@ -77,13 +77,13 @@ test('two deployments of one owner share the Safe’s balance until one is close
 
 test('a report with several items and calls needs all of them', async () => {
   const safe = await openSafe(payments.url)
-  const job = await deployList(safe, { calls: [PAY, { ...PAY, to: payeeOf(9), amount: '0.1' }] }, 1)
+  const job = await deployList(safe, { calls: [PAY, { ...PAY, to: payeeOf(9), amount: '0.1' }] })
   await job.setUp()
   await fund(safe, '1')
   await job.run({ 1: '2', 2: '3' })
-  expect(await stateOf(job)).toBe('short 4.2 ETH: waiting')
+  expect(await stateOf(job)).toBe('short 4.2 ETH: waiting,waiting')
   await fund(safe, '5.2')
-  expect(await stateOf(job)).toBe('funded 0 ETH: waiting')
+  expect(await stateOf(job)).toBe('funded 0 ETH: waiting,waiting')
 })
 
 test('a call without an id counts from its report until the chain shows it', async () => {
