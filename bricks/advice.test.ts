@@ -38,12 +38,9 @@ it('advice names only settings of its own brick, or of a brick that it mentions'
   expect(unknown.map(({ file, setting }) => `${file}: ${setting}`)).toEqual([])
 })
 
-it.each(all.filter(({ kind }) => kind === 'agree'))(
-  '$id $version has its own advice for values that differ',
-  (brick) => {
-    const remedy = brick.agreement?.remedy
-    expect(remedy).toBeTypeOf('string')
-    const named = [...(remedy ?? '').matchAll(/“([^”]+)”/g)].map(([, setting]) => setting)
-    expect(titlesOf(brick)).toEqual(expect.arrayContaining(named))
-  },
-)
+it.each(all.filter(({ kind }) => kind === 'agree'))('$id $version has its own advice for values that differ', (brick) => {
+  const remedy = brick.agreement?.remedy
+  expect(remedy).toBeTypeOf('string')
+  const named = [...(remedy ?? '').matchAll(/“([^”]+)”/g)].map(([, setting]) => setting)
+  expect(titlesOf(brick)).toEqual(expect.arrayContaining(named))
+})

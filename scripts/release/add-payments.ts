@@ -1,7 +1,8 @@
 // Payments from a Safe. e2e/released/recorded-tests.fixture.ts compares their statement with the one that the current code gives.
-import { importBatchFile } from '../../engine/protocol/settle/safe-grant/builder.fixture'
+
 import { openSafe, type TestSafe } from '../../engine/runtime/testing/safe.fixture'
 import { waitForExpiredCalls } from './add-pending-work'
+import { grantJobs } from './grant-jobs.fixture'
 import { startRun, waitFor } from './owner-actions'
 import { type Added, deploy, phatAs, type Running, run, SMALL_COMMITTEE } from './running-release'
 import { THROWAWAY } from './throwaway'
@@ -34,12 +35,6 @@ const singlePayment = (safe: TestSafe) =>
     ],
     ['trigger.run > pay.run'],
   )
-
-/** Has a Safe execute the setup files of a deployment’s jobs. */
-export async function grantJobs({ client }: Pick<Running, 'client'>, safe: TestSafe, id: string): Promise<void> {
-  const { grants } = await client.getSafeGrants({ params: { id } })
-  for (const { kind, text } of grants.flatMap(({ files }) => files)) if (kind === 'setup') await safe.exec(...importBatchFile(text))
-}
 
 /**
  * Adds two jobs that their Safe has not granted. The list’s report fails. The other job is closed, and one of the scans that run every

@@ -14,7 +14,7 @@ import { transferCall } from '../../protocol/polkadot/step-call'
 import { epochMs } from '../../protocol/schedule/due'
 import type { Graph } from '../../workflow/graph/graph'
 import { signExtrinsicAsMember } from '../member/sign-extrinsic'
-import { loadVersion } from '../runs/load'
+import { loadSignedVersion } from '../runs/load'
 import { targetReaderOf } from '../runs/target-reader'
 import { deployGraph } from '../testing/installation.fixture'
 import { minerOf, testKey } from '../testing/saved-chain.fixture'
@@ -55,7 +55,7 @@ describe('on a runtime without an NFT pallet', { timeout: 240_000 }, () => {
     const {
       deployment: named,
       version: { signedAct },
-    } = await loadVersion(lab, deployment, 1)
+    } = await loadSignedVersion(lab, deployment, 1)
     const { number, hash } = await lab.chain.final()
     const step = { kind: 'open', intent: { ...intent, ...change } }
     const request = { chain: CHAIN, keys: keysOf({ members }), at: { number, hash }, nonce: 0, step }

@@ -16,7 +16,7 @@ import type { ExtrinsicRequest, Intent } from '../../protocol/polkadot/request'
 import { epochMs } from '../../protocol/schedule/due'
 import type { SimulatedDeps } from '../member/deps'
 import { signExtrinsicAsMember } from '../member/sign-extrinsic'
-import { loadVersion } from '../runs/load'
+import { loadSignedVersion } from '../runs/load'
 import { minerOf, testKey } from '../testing/saved-chain.fixture'
 import { keysOf } from './committees'
 import { accountOf, CHAIN, openSubstrateLab, payingGraph, type SubstrateLab, TOKEN } from './substrate.fixture'
@@ -41,7 +41,7 @@ describe('a payment by a Substrate call', { timeout: 240_000 }, () => {
 
   /** Asks a member to open a call, as a coordinator that can say anything. */
   async function ask({ members }: ProposalPlan, intent: Intent, change: Partial<ExtrinsicRequest> = {}) {
-    const { deployment: named, version } = await loadVersion(lab, deployment, 1)
+    const { deployment: named, version } = await loadSignedVersion(lab, deployment, 1)
     const { number, hash } = await lab.chain.final()
     const request = { chain: CHAIN, keys: keysOf({ members }), at: { number, hash }, nonce: 0, step: { kind: 'open', intent }, ...change }
     const { signedAct } = version

@@ -1,5 +1,5 @@
 import { openSafe } from '../../../engine/runtime/testing/safe.fixture'
-import { grantJobs } from '../add-payments'
+import { grantJobs } from '../grant-jobs.fixture'
 import { waitFor } from '../owner-actions'
 import { deploy, operatorFlags, phatAs, type Running, retry, run, runWith } from '../running-release'
 import { THROWAWAY } from '../throwaway'

@@ -1,7 +1,7 @@
 // An installation that remembers what it has paid. e2e/released/paid-once.slow.test.ts checks that the current code remembers it too.
 import { openSafe } from '../../../engine/runtime/testing/safe.fixture'
-import { grantJobs } from '../add-payments'
 import { archiveInstallation } from '../archive-installation'
+import { grantJobs } from '../grant-jobs.fixture'
 import type { InstalledRelease } from '../installed-release'
 import { RECEIVERS, setReceiver } from '../interrupted/receivers'
 import { waitFor } from '../owner-actions'

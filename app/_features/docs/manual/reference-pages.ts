@@ -194,9 +194,7 @@ const SUBJECTS = {
     ['limits', 'Limits', 'Maximum sizes, rates and durations.'],
     ['errors', 'Errors', 'Every error code, with its cause and solution.'],
   ],
-  Releases: [
-    ['rollback', 'Roll back an upgrade', 'Downgrade an installation to the version of its backup.'],
-  ],
+  Releases: [['rollback', 'Roll back an upgrade', 'Downgrade an installation to the version of its backup.']],
 } as const
 
 export const referenceGroups = Object.entries(SUBJECTS).map(([subject, pages]) => ({

@@ -6,7 +6,6 @@ export {
   type AddressResult,
   addressGuardsSchema,
   addressQuerySchema,
-  addressResultSchema,
   type Candidate,
 } from './candidate'
 export { describeExcess, describeThinning, findEntryDeparture, hasSameTokens } from './compare-entries'
