@@ -23,7 +23,7 @@ const SCHEDULE_TIMEOUT_MS = 240_000
 const aggregator = parseAbi(['function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)'])
 
 /** The parts of an evidence file that members signed or that their signatures depend on. */
-const SIGNED_PARTS = ['format', 'bundle', 'targets', 'state', 'observations', 'agreement', 'reports', 'attestations'] as const
+const SIGNED_PARTS = ['bundle', 'targets', 'state', 'observations', 'agreement', 'reports', 'attestations'] as const
 
 const recordings = releases.flatMap(({ commit, folder }) => [
   { name: commit, folder },

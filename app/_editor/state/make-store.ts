@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import { setCustomBricks, withCustomBricks } from '@/app/_graph/custom-bricks'
 import type { Brick } from '@/bricks/kit'
-import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, type GraphNode, newestBrick, outermostId } from '@/engine/core'
+import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, newestBrick, outermostId } from '@/engine/core'
 import { isPlaceholderBrick } from '../catalogue/brick-metadata'
 import { noticeWeakenedWrites, withdrawOutdatedNotice } from '../conditions/weakening-notice'
 import { avoidOverlap } from '../edit/layout/avoid-overlap'
@@ -13,6 +13,7 @@ import { initialDryRunState } from './dry-run'
 import type { EditorState, EditorStore } from './editor-state'
 import { endUndoStep, type History, record, redo, startHistory, undo } from './history'
 import { EMPTY_COMPILED, loadedCompiler, loadedMigration, loadedPlumbing, loadedRangeRule } from './lazy-compiler'
+import { createArrivalMigration } from './migrate-arrivals'
 import { makePlumber } from './plumber'
 import { reconcile } from './reconcile'
 import { wireKey } from './wire-key'
@@ -51,15 +52,7 @@ export function makeStore(
       const found = newestBrick(catalogue, brick)
       return !found || !isPlaceholderBrick(found)
     })
-  /**
-   * Migrates the bricks that arrive with an earlier version, as from a file, a link or a custom brick. One that has kept its version waits for
-   * the user, because a half-made edit of its wires could hide its change.
-   */
-  function migrateNew(next: Graph, before?: Graph): Graph {
-    const isNew = ({ id, version }: GraphNode) => !before?.nodes.some((node) => node.id === id && node.version === version)
-    const isReady = next.nodes !== before?.nodes && areBricksLoaded(next)
-    return (isReady && migration()?.(next, catalogue, isNew)) || next
-  }
+  const migrateNew = createArrivalMigration(catalogue, (next) => (areBricksLoaded(next) ? migration() : undefined))
   const graph = migrateNew(stored)
   let isCompileDeferred = false
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -197,6 +190,9 @@ export function makeStore(
         const hadPlaceholders = bricks.some(isPlaceholderBrick)
         for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)
         set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
+        const { history } = get()
+        const present = migrateNew(history.present, history.present)
+        if (present !== history.present) show({ ...history, present })
         // A diagnostic may now have a fix that uses a newly loaded brick.
         if (isCompileDeferred || (hadPlaceholders && !get().compiled.result.ok)) recompile()
         if (hadPlaceholders) plumber.run()

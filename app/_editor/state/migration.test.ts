@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { catalogue, definitionOf, graphOf, nodeOf } from '@/engine/workflow/compile/migrating.fixture'
+import { brickMetadataOf, placeholderBrick } from '../catalogue/brick-metadata'
 import { applyFix } from '../edit/apply-fix'
 import { pasteGraph } from '../edit/clipboard'
 import { createEditorStore } from './store'
@@ -17,6 +18,15 @@ test('an opened workflow and pasted bricks are migrated, and opening is no edit'
     [2, 2000],
     [2, 2000],
   ])
+})
+
+test('a brick that is pasted before its definition has loaded is migrated once it has, within the same undo step', () => {
+  const placeholders = bricks.map((brick) => (brick.id === 'delay' ? placeholderBrick(brickMetadataOf(brick)) : brick))
+  const store = createEditorStore(placeholders, graphOf([]))
+  store.getState().commit((graph) => pasteGraph(graph, graphOf([nodeOf('a', 'delay', { delay: 2 })])))
+  expect(delaysIn(store)).toEqual([[1, 2]])
+  store.getState().registerBricks(bricks)
+  expect([delaysIn(store), store.getState().history.past.length]).toEqual([[[2, 2000]], 1])
 })
 
 test.each([
