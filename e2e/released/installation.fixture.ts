@@ -1,5 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process'
-import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
@@ -69,7 +69,9 @@ export async function startReleased(
   source: Source = 'installation.tar.br',
   env: Record<string, string> = {},
 ): Promise<ReleasedInstallation> {
-  const { throwaway } = readReleased<Expected>(folder, 'expected.json')
+  // A release’s further installations have the credentials of its main one.
+  const described = existsSync(path.join(folder, 'expected.json')) ? folder : path.dirname(folder)
+  const { throwaway } = readReleased<Expected>(described, 'expected.json')
   const temporary = mkdtempSync(path.join(os.tmpdir(), 'phat-released-'))
   const remove = () => rmSync(temporary, { recursive: true, force: true })
   try {

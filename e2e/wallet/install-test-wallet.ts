@@ -13,10 +13,10 @@ async function loadWallet() {
   const entryPoints = [path.join(import.meta.dirname, 'provider.ts')]
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false, format: 'iife', minify: true, logLevel: 'error' })
   await cryptoWaitReady()
-  const keyring = new Keyring({ type: 'sr25519' })
+  const keyring = new Keyring()
   return {
     script: outputFiles[0]?.text ?? '',
-    addKey: (uri: string) => keyring.addFromUri(uri).address,
+    addKey: (uri: string, type: TestWallet['keyType']) => keyring.addFromUri(uri, {}, type).address,
     sign: (address: string, data: string) => u8aToHex(keyring.getPair(address).sign(u8aWrapBytes(data))),
   }
 }
@@ -29,14 +29,15 @@ export const removeWithTestWallet = (context: BrowserContext, parts: { dispose()
   void installed.set(context, [...(installed.get(context) ?? []), ...parts])
 
 /**
- * Gives every page of a browser context a wallet that follows the injected standard of `@polkadot/extension-inject`, with real sr25519 keys.
+ * Gives every page of a browser context a wallet that follows the injected standard of `@polkadot/extension-inject`, with real keys.
  * Without it a context has no wallet.
  */
 export async function installTestWallet(context: BrowserContext, wallet: Partial<TestWallet> = {}): Promise<void> {
-  const settings: TestWallet = { uris: ['//Alice'], hidden: [], policy: 'approve', ...wallet }
+  const settings: TestWallet = { uris: ['//Alice'], keyType: 'sr25519', hidden: [], policy: 'approve', ...wallet }
   loaded ??= loadWallet()
   const { script, addKey, sign } = await loaded
-  const globals = { testWallet: settings, testWalletAddresses: Object.fromEntries(settings.uris.map((uri) => [uri, addKey(uri)])) }
+  const testWalletAddresses = Object.fromEntries(settings.uris.map((uri) => [uri, addKey(uri, settings.keyType)]))
+  const globals = { testWallet: settings, testWalletAddresses }
   removeWithTestWallet(context, [
     await context.exposeFunction('signWithTestKey', sign),
     await context.addInitScript(`Object.assign(window, ${JSON.stringify(globals)});${script}`),

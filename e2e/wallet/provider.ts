@@ -3,8 +3,10 @@ import { isAscii, u8aToString, u8aUnwrapBytes } from '@polkadot/util'
 
 /** The settings of the test wallet. */
 export interface TestWallet {
-  /** Secret URIs of its sr25519 keys, such as `//Alice`. */
+  /** Secret URIs of its keys, such as `//Alice`. */
   uris: readonly string[]
+  /** The command line’s keys are ed25519. */
+  keyType: 'sr25519' | 'ed25519'
   /** The URIs whose accounts are hidden from this site. */
   hidden: readonly string[]
   /**
@@ -93,7 +95,7 @@ async function enable() {
           .map((uri) => ({
             address: window.testWalletAddresses[uri] ?? '',
             name: uri.replace('//', ''),
-            type: 'sr25519' as const,
+            type: wallet.keyType,
             genesisHash: wallet.genesisHash ?? null,
           }))
   return {

@@ -122,8 +122,8 @@ function compareSettings(was: BundleStep, now: BundleStep, output: BundleStep): 
   })
   if (changedSettings(was, now).includes('sources'))
     for (const { cause, risk } of judgeEntries(was, now)) changes.push(risk ? texts.guards.loosened(risk, cause) : { cause })
-  const isCorrected = was.change !== undefined && was.change !== now.change
-  return isCorrected ? [...changes, { cause: texts.brickChanged(titleOf(now)) }] : changes
+  if (was.change !== undefined && was.change !== now.change) changes.push({ cause: texts.brickChanged(titleOf(now), was.change) })
+  return changes
 }
 
 /** An input must come from the same port of the same step as before, directly or through added guards. */

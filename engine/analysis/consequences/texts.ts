@@ -55,7 +55,7 @@ export const consequenceTexts = {
   brickAdded: (brick: string) => `${brick} is added.`,
   brickBypassed: (brick: string) => `The wires now bypass ${brick}.`,
   wireChanges: (brick: string, input: string) => `In ${brick}, the input “${input}” is wired differently.`,
-  brickChanged: (brick: string) => `${brick} can give another result than in the signed version.`,
+  brickChanged: (brick: string, change: string) => `${brick} has changed since the running version was signed. ${change}`,
   entryOf: (label: string, entry: string) => `${label} of “${entry}”`,
   firstOf: (causes: readonly string[]) =>
     [...causes.slice(0, 2), ...(causes.length > 2 ? ['The list of changes has the rest.'] : [])].join(' '),
