@@ -1,4 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
+import { DAY_MS } from '../../../bricks/kit/time/day'
 import { attest } from '../coordinator/attest'
 import { driveRun } from '../coordinator/drive'
 import { memberTask } from '../coordinator/member-task'
@@ -106,6 +107,14 @@ test.each([
   await upgradedQueue.step()
   expect(await deps.store.run(next)).toMatchObject({ status: 'due', prepared: null, reason: expect.stringContaining('open item') })
   expect(await queue.paid()).toEqual([[7]])
-  await query(`update open_item set closed_ms = 1, closed_as = 'dismissed' where deployment_id = $1`, [queue.id])
-  expect(await startingState(after, await withVersion(after, await deps.store.run(next)))).toEqual({ stateVersion: 0 })
+  const start = async () => startingState(after, await withVersion(after, await deps.store.run(next)))
+
+  await query('update run set wake_ms = null where id = $1', [run])
+  await deps.store.pruneRuns({ days: 2, runs: null }, deps.clock.nowMs() + 100 * DAY_MS, 100)
+  await expect(start(), 'after pruning').rejects.toMatchObject({ code: 'state_unsaved' })
+
+  await query(`update open_item set cause = 'attestation_shortfall' where deployment_id = $1`, [queue.id])
+  expect(await start(), 'with an item of another cause').toEqual({ stateVersion: 0 })
+  await query(`update open_item set cause = 'state_unsaved', closed_ms = 1, closed_as = 'dismissed' where deployment_id = $1`, [queue.id])
+  expect(await start()).toEqual({ stateVersion: 0 })
 })

@@ -42,7 +42,7 @@ export async function markUnsavedState(deps: Deps, loaded: PreparedRun, outcome:
 export async function checkUnsavedState({ store }: Deps, { run }: PreparedRun, outcome: Outcome): Promise<void> {
   if (outcome.code !== STATE_UNSAVED) return
   const item = await store.itemState(run.id, TRIGGER_SLOT)
-  const isUndecided = item ? item.closedAs === null : run.status === 'settling'
+  const isUndecided = item?.cause === STATE_UNSAVED ? item.closedAs === null : run.status === 'settling'
   if (!isUndecided) return
   throw new Fault('state_unsaved', `The workflow does not remember run ${run.id}, so this run could repeat its calls or writes.`, {
     remedy: 'Follow the open item that the earlier run has once it has ended, and then dismiss it.',

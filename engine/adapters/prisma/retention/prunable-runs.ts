@@ -33,10 +33,11 @@ const isStateInUse = (nowMs: number) => Prisma.sql`(
 /** How long an open call keeps the signatures that its retry needs, from when it was opened. */
 const RETRY_HOLD_MS = 90 * DAY_MS
 
-/** SQL condition: a state in use, a waiting publication or an open call needs the details of run `r` of deployment `d`. */
+/** SQL condition: a state in use, a waiting publication, an open call or later runs that wait need run `r` of deployment `d`. */
 export const isNeeded = (nowMs: number): Prisma.Sql => Prisma.sql`(
   exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isStateInUse(nowMs)})
   or exists (select from open_item o where o.run_id = r.id and o.closed_ms is null and o.can_retry and o.opened_ms > ${nowMs - RETRY_HOLD_MS})
+  or exists (select from open_item o where o.run_id = r.id and o.closed_ms is null and o.cause = 'state_unsaved')
   or exists (select from publication p where p.deployment_id = d.id and p.subject = r.id and p.uri = ''
     and p.queued_ms > ${nowMs - PUBLICATION_HOLD_MS}))`
 
