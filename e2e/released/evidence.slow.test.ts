@@ -88,3 +88,7 @@ test('a group’s report fails if it names another of the group’s bricks', asy
     Object.assign(report ?? {}, { node: Object.keys(targets).find((node) => node !== report?.node) })
   expect(await resultOf('648c95f1/evidence-group.json', change)).toBe('failed')
 })
+
+test('a skipped run of a Safe, whose report is left out, does not fail although none of its bricks is corrected', async () => {
+  expect(await resultOf('648c95f1/separate/evidence-pay-list.json', removeReports)).toMatch('may not list every report')
+})

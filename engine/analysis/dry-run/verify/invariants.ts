@@ -105,8 +105,8 @@ async function checkEnd(replay: Replay): Promise<void> {
   if (run.end === 'skipped' && !reports.every((report) => isAlreadyPaid(evidence, report)))
     throwDifference('The file states that the run is skipped, but a quorum has signed its reports.')
   const signedKind = await findSignedKind(replay)
-  // A Safe’s reports are not sent if all is paid, and are left out of the file if a corrected brick no longer computes them.
-  const mayHaveLostBatch = bundle.content.settlements.some(({ account }) => account) && (bundle.migration?.changes.length ?? 0) > 0
+  // A Safe’s reports are not sent if all is paid, and are left out of the file if today’s bricks no longer compute them.
+  const mayHaveLostBatch = bundle.content.settlements.some(({ account }) => account)
   const mayBeAllPaid = run.end === 'skipped' && (reports.length > 0 || mayHaveLostBatch)
   const kind = run.end === null || mayBeAllPaid ? undefined : KIND_OF_END[run.end]
   if (kind && signedKind && kind !== signedKind)
