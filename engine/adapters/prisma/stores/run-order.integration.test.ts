@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { zeroAddress } from 'viem'
 import { afterAll, describe, expect, test } from 'vitest'
 import { DAY_MS } from '../../../../bricks/kit/time/day'
@@ -422,6 +423,11 @@ test('a version without a graph, as a transfer stores it, keeps the newest graph
     stored.push(await store.drawingText(id, n))
   }
   expect(stored).toEqual(['{"name":"First"}', '{"name":"Second"}', undefined, '{"name":"Second"}'])
+
+  // A migration does the same for the transfers that are already stored.
+  await client.query('delete from drawing where deployment_id = $1 and n = 4', [id])
+  await client.query(readFileSync('prisma/migrations/20270109123000_drawings_of_transfers/migration.sql', 'utf8'))
+  expect(await Promise.all([1, 2, 3, 4].map((n) => store.drawingText(id, n)))).toEqual(stored)
 })
 
 test('the activity has the controllers, the checked problems, the oldest failing effect and the items that are work', async () => {
