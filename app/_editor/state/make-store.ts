@@ -52,8 +52,8 @@ export function makeStore(
       const found = newestBrick(catalogue, brick)
       return !found || !isPlaceholderBrick(found)
     })
-  const migrateNew = createArrivalMigration(catalogue, (next) => (areBricksLoaded(next) ? migration() : undefined))
-  const graph = migrateNew(stored)
+  const migrateArrivals = createArrivalMigration(catalogue, (next) => (areBricksLoaded(next) ? migration() : undefined))
+  const graph = migrateArrivals.inEdit(stored)
   let isCompileDeferred = false
   let timer: ReturnType<typeof setTimeout> | undefined
   return createStore<EditorState>((set, get, store) => {
@@ -135,7 +135,7 @@ export function makeStore(
         const { history } = get()
         const { graph: edited, selection } = followFrequencies(get(), typeof edit === 'function' ? edit(history.present) : edit)
         const next = reconcile(history.present, loadedRangeRule()?.(history.present, edited, catalogue) ?? edited)
-        if (next) show(record(history, migrateNew(next, history.present), now(), merge), selection)
+        if (next) show(record(history, migrateArrivals.inEdit(next, history.present), now(), merge), selection)
         followAddedBricks(history.present)
         plumber.noteEdit(history.present, merge)
         noticeWeakenedWrites(store, history.present)
@@ -190,9 +190,7 @@ export function makeStore(
         const hadPlaceholders = bricks.some(isPlaceholderBrick)
         for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)
         set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
-        const { history } = get()
-        const present = migrateNew(history.present, history.present)
-        if (present !== history.present) show({ ...history, present })
+        show(migrateArrivals.inHistory(get().history))
         // A diagnostic may now have a fix that uses a newly loaded brick.
         if (isCompileDeferred || (hadPlaceholders && !get().compiled.result.ok)) recompile()
         if (hadPlaceholders) plumber.run()

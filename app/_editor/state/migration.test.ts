@@ -20,13 +20,16 @@ test('an opened workflow and pasted bricks are migrated, and opening is no edit'
   ])
 })
 
-test('a brick that is pasted before its definition has loaded is migrated once it has, within the same undo step', () => {
+test('a brick that is pasted before its definition has loaded is migrated once it has, also in the undo steps', () => {
   const placeholders = bricks.map((brick) => (brick.id === 'delay' ? placeholderBrick(brickMetadataOf(brick)) : brick))
   const store = createEditorStore(placeholders, graphOf([]))
   store.getState().commit((graph) => pasteGraph(graph, graphOf([nodeOf('a', 'delay', { delay: 2 })])))
+  store.getState().commit((graph) => ({ graph: { ...graph, name: 'Renamed' } }))
   expect(delaysIn(store)).toEqual([[1, 2]])
   store.getState().registerBricks(bricks)
-  expect([delaysIn(store), store.getState().history.past.length]).toEqual([[[2, 2000]], 1])
+  expect([delaysIn(store), store.getState().history.past.length]).toEqual([[[2, 2000]], 2])
+  store.getState().undo()
+  expect(delaysIn(store)).toEqual([[2, 2000]])
 })
 
 test.each([
