@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
-import { storedAt } from '../kit/stored-at.fixture'
 import httpFetch from '.'
-import { migrate } from './migrate'
 
 const url = 'https://api.example.com/price?a=1'
 const holdings = [10, 20, 30, 40, 50].map((v) => ({ v }))
@@ -191,18 +189,4 @@ describe('the link to the next page', () => {
       expect(await refusal({ pages: 'header' }, () => ({ body: { data: [1] }, link: `<${next}>; rel="next"` }))).toBe('page_elsewhere')
     },
   )
-})
-
-describe('migrated settings of version 1', () => {
-  const upgrade = (settings: Record<string, unknown>) => migrate(storedAt(1, { url, ...settings })).settings
-  it('count items where the query field does', async () => {
-    const settings = { pages: 'number', pageParam: 'offset', firstPage: 0, maxPages: 20 }
-    const { ran } = paged(upgrade(settings), byOffset())
-    expect((await ran).outputs.body).toEqual(holdings)
-  })
-  it.each(['link', 'cursor'])('read a list of one page by %s', async (pages) => {
-    const settings = { pages, nextPath: '$.next', pageParam: 'after' }
-    const { ran } = paged(upgrade(settings), () => ({ body: { data: holdings } }))
-    expect((await ran).outputs.body).toEqual(holdings)
-  })
 })

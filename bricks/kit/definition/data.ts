@@ -41,7 +41,7 @@ export interface DataTraits<Config> {
   fullListLength?(config: Config): number | undefined
   /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */
   listUse?(config: Config): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
-  /** For bricks that take a list: what they do with its items. The results of earlier readers depend on it, so it must not change. */
+  /** For bricks that take a list: what they do with its items. A change to it can change what a reader before the brick outputs. */
   itemUse?(config: Config): ItemUse | undefined
   /** For bricks that select items by their fields: the condition. A pay list is refused or held without those fields. */
   itemFilter?(config: Config): ItemFilter
