@@ -34,7 +34,7 @@ export interface QueueStore {
   /** Returns the runs of versions before `version` that have not ended, still follow a report, or have ended since `sinceMs`. */
   unconcludedRuns(deployment: Hex, version: number, sinceMs: number): Promise<Hex[]>
   /** Returns whether an item may be signed again and how it was closed, or null if the run has no item for that slot. */
-  itemState(run: Hex, slot: number): Promise<{ canRetry: boolean; closedAs: string | null; cause: string; remedy: string } | null>
+  itemState(run: Hex, slot: number): Promise<{ canRetry: boolean; closedAs: string | null; cause: string | null; remedy: string } | null>
   /** Whether an earlier run’s item with this key has been open at any time since a run was created. */
   hadOpenItem(run: { deploymentId: Hex; number: number; createdMs: number }, key: string): Promise<boolean>
   /** Stores a run that has already ended, whatever the deployment’s status. */
