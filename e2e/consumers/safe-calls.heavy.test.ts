@@ -163,6 +163,8 @@ describe.each([
     const job = await payments.deploy(safe)
     await job.setUp()
     await job.run({ 1: '10', 2: '20' })
+    // A payment counts as skipped only once the final block is from a later second than its own.
+    await payments.expire()
     const { run } = await job.run({ 2: '20', 3: '30' })
     expect(await job.result(run.id)).toMatchObject({ kind: 'delivered', outputs: { paid: ['3'], skipped: ['2'] } })
     expect((await job.run({ 3: '30', 4: '1', 5: '940' })).run.status).toBe('settled')
