@@ -20,6 +20,10 @@ export const deployRequestSchema = z.object({
   workflowId: workflowId.optional(),
   revision: z.int().min(1).optional(),
   isThrowawayKey: z.boolean().optional().meta({ description: 'The app sets it if the owner’s key exists only in a browser’s storage.' }),
+  discardState: z
+    .boolean()
+    .optional()
+    .meta({ description: 'The owner accepts that calls may be repeated, because a changed brick can spell a stored id differently.' }),
   ciphertexts: z
     .array(sealCiphertextsSchema)
     .optional()

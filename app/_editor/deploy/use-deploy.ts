@@ -195,6 +195,8 @@ export function useDeploy(
         graph: named,
         signed,
         isThrowawayKey: account.source === THROWAWAY,
+        // The sheet lets the owner sign only after they have accepted each such warning.
+        ...(quote?.warnings.some(({ harm }) => harm === 'state') && { discardState: true }),
         ...(workflowId === undefined ? {} : { workflowId }),
         ...(revision === undefined ? {} : { revision }),
       }

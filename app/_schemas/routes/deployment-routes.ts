@@ -153,6 +153,7 @@ export const deploymentRoutes = {
       'not_running',
       'does_not_compile',
       'bundle_differs',
+      'state_discarded',
       'stake_short',
       'anchor_missing',
       'target_no_feed',

@@ -30,6 +30,7 @@ export const proposalRoutes = {
     problems: [
       'safe_setting_wrong',
       'chain_unreachable',
+      'state_discarded',
       'proposal_unnecessary',
       'too_many_proposals',
       'proposal_ended',

@@ -12,7 +12,7 @@ import {
   signedActSchema,
   withoutPins,
 } from '@/engine/core'
-import type { DeployRequest } from '@/engine/server'
+import { type DeployRequest, dependsOnChangedStep } from '@/engine/server'
 import { bundleToDeploy, requireBundle } from '../bundles/compile'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
@@ -131,9 +131,10 @@ async function sendTerms(body: DeployBody, request: Request): Promise<RouteReply
 }
 
 /** Compiles a request’s graph. Returns what the engine stores with the version, and a function that lists the version’s warnings. */
-export async function prepareVersion({ graph, signed, workflowId, revision, ciphertexts }: DeployBody) {
+export async function prepareVersion({ graph, signed, workflowId, revision, ciphertexts, discardState }: DeployBody) {
   const bundle = bundleToDeploy(graph)
   if ('terms' in signed.act) requireBundle(bundle, signed.act.terms.bundleId)
+  if (!discardState) await refuseRespelledIds(signed.act, bundle)
   if (workflowId !== undefined && (await database().workflow.count({ where: { id: workflowId } })) === 0)
     throw new Fault('workflow_unknown', `Workflow ${workflowId} was not found.`, {
       remedy: 'Save the workflow first, or deploy without a workflowId.',
@@ -149,6 +150,20 @@ export async function prepareVersion({ graph, signed, workflowId, revision, ciph
     ciphertexts,
   }
   return withWarnings(signed.act, bundle, version)
+}
+
+/** Refuses an upgrade that may repeat calls because a brick has changed. The owner has edited nothing, and so would not expect that. */
+async function refuseRespelledIds(act: OwnerAct, { content }: Bundle): Promise<void> {
+  const running = await runningVersionOf(act)
+  if (!running || act.action !== 'upgrade') return
+  const losses = stateWarnings({ content, terms: act.terms }, running).filter(
+    ({ needsConfirmation, node }) => needsConfirmation && node !== undefined && dependsOnChangedStep(running.content, node, content),
+  )
+  if (!losses[0]) return
+  const messages = losses.map(({ message }) => message).join(' ')
+  throw new Fault('state_discarded', `The upgrade was refused, because a brick has changed since the running version. ${messages}`, {
+    remedy: `${losses[0].remedy} To upgrade anyway, send the request again with discardState set to true.`,
+  })
 }
 
 /**

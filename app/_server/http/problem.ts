@@ -62,6 +62,7 @@ export const statuses: Readonly<Record<string, number>> = {
   share_unknown: 404,
   brick_unknown: 404,
   brick_changed: 422,
+  state_discarded: 409,
   operator_unknown: 404,
   operator_in_use: 409,
   node_invitation_invalid: 410,

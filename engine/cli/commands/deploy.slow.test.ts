@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { Keyring } from '@polkadot/keyring'
 import { mnemonicGenerate } from '@polkadot/util-crypto'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { catalogue } from '@/app/_server/catalogue'
 import { database } from '@/app/_server/database'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { readyOperators } from '../../adapters/nodes/ready-operators.fixture'
@@ -17,6 +18,7 @@ import { secondGeneration, testOperators } from '../../runtime/testing/second-ge
 import { seededKey } from '../../runtime/testing/seed.fixture'
 import { type Client, createClient } from '../../sdk/client'
 import { earlierBundle, earlierGraph, todaysBundle } from '../../workflow/bundle/earlier-bundles.fixture'
+import { upgradeGraph } from '../../workflow/compile/upgrade-graph'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
 import { payoutGraph } from '../../workflow/upgrade/payout.fixture'
 import { type Interceptor, serveApi } from '../deploying/api.fixture'
@@ -475,6 +477,12 @@ test('upgrade-bricks keeps every signed term, and needs --discard-state if ids m
   const signedTerms = async () => (await installation.engine.getDeployment(id)).versions.map((version) => version.signedAct.act.terms)
 
   expect(await upgrade()).toMatchObject({ code: 3, text: expect.stringMatching(/“dedupe”.*may be repeated.*--discard-state/s) })
+  // A script that asks for no quote is refused too.
+  const { founders: _, ...common } = act
+  const signed = signer.sign({ ...common, action: 'upgrade', deployment: id, nonce: 1 })
+  const body = { graph: upgradeGraph(drawing, catalogue), signed }
+  await expect(client.upgradeDeployment({ params: { id }, body })).rejects.toMatchObject({ code: 'state_discarded' })
+  await expect(client.createProposal({ body })).rejects.toMatchObject({ code: 'state_discarded' })
   expect(await signedTerms()).toEqual([signedAct.act.terms])
   const upgraded = await upgrade('--discard-state')
   expect(upgraded.code, upgraded.text).toBe(0)

@@ -55,13 +55,14 @@ export async function deployWorkflow(
     await onPlan(plan)
     refuseHarm(plan, policy)
     if (!plan.act || !signer) return plan
+    const version = { graph: graphOf(plan), ciphertexts: plan.ciphertexts, discardState: policy.mayDiscardState }
     if (plan.needsApprovals) {
-      proposal = await propose(client, signer, plan.act, { graph: graphOf(plan), ciphertexts: plan.ciphertexts })
+      proposal = await propose(client, signer, plan.act, version)
       return plan
     }
     const signed = signer.sign(plan.act)
     sent.set(signed.signature, plan)
-    await sender.send(signed, graphOf(plan), plan.ciphertexts)
+    await sender.send(signed, version)
     deployment = await getOwnDeployment(client, plan.act.action === 'deploy' ? deploymentIdOf(plan.act) : plan.act.deployment, signer.owner)
     return plan
   }

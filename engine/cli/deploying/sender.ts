@@ -6,6 +6,12 @@ import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 import { isTransient } from './signed-action'
 
+interface VersionRequest {
+  graph: Graph
+  ciphertexts: SealCiphertexts[] | undefined
+  discardState: boolean
+}
+
 /**
  * Sends signed actions, and keeps the deployment’s workflow in the web app equal to the file. One instance serves all attempts of a command,
  * so that they share one new workflow.
@@ -15,14 +21,14 @@ export function createSender(client: Client) {
   let isOutcomeUnknown = false
 
   return {
-    async send(signed: SignedAct, graph: Graph, ciphertexts?: SealCiphertexts[]): Promise<void> {
+    async send(signed: SignedAct, request: VersionRequest): Promise<void> {
       const { act } = signed
       if (act.action === 'deploy' && !created) {
-        const { id, revision } = await client.createWorkflow({ body: { graph } })
+        const { id, revision } = await client.createWorkflow({ body: { graph: request.graph } })
         created = { workflowId: id, revision }
       }
       try {
-        const body = { graph, signed, ciphertexts }
+        const body = { ...request, signed }
         const { warnings = [] } = await (act.action === 'deploy'
           ? client.deploy({ body: { ...body, ...created } })
           : client.upgradeDeployment({ params: { id: act.deployment }, body }))

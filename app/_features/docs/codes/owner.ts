@@ -334,7 +334,7 @@ export const ownerCodes: CodeGroup = {
       cause:
         'The new version loses what a brick remembers from earlier runs (its state). That happens if the brick is renamed, removed or replaced. It also happens if Dedupe gets another key path or input, or if operators replace simulated workers. The workflow may then repeat calls that it has already made, or write a value that a Jump limit would have blocked.',
       remedy:
-        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or accept the loss of state in the deploy sheet or with --discard-state.',
+        'For a renamed brick, choose Carry the state over in the deploy sheet, or pass --carry-state NEW=OLD. Otherwise undo the change, or accept the loss of state in the deploy sheet, with --discard-state, or with discardState in an API request.',
     },
     state_restarted: {
       title: 'The upgrade discards state before a feed or a message',
