@@ -64,12 +64,9 @@ test('a held deployment of 0.6.0 continues after Upgrade bricks and one signatur
       await expect(accept).not.toBeChecked()
       await expect(sign).toBeDisabled()
       await accept.check()
-      // The operator’s node is not running, so only the request can be checked.
-      const sending = page.waitForRequest(`**/deployments/${orders.id}/versions`)
+      const reply = page.waitForResponse(`**/deployments/${orders.id}/versions`)
       await sign.click()
-      const request = await sending
-      expect(request.postDataJSON()).toMatchObject({ discardState: true })
-      expect(await (await request.response())?.text()).not.toContain('was refused, because a brick has changed')
+      expect(await (await reply).json()).toMatchObject({ version: 2 })
     })
   } finally {
     await installation.stop()
