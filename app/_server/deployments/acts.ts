@@ -152,7 +152,7 @@ export async function prepareVersion({ graph, signed, workflowId, revision, ciph
   return withWarnings(signed.act, bundle, version)
 }
 
-/** Refuses an upgrade that may repeat calls because a brick has changed. The owner has edited nothing, and so would not expect that. */
+/** Refuses an upgrade that may repeat calls because a brick has changed. No edit of the workflow shows that risk to the owner. */
 async function refuseRespelledIds(act: OwnerAct, { content }: Bundle): Promise<void> {
   const running = await runningVersionOf(act)
   if (!running || act.action !== 'upgrade') return
